@@ -112,7 +112,7 @@ internal static class AuthSettings
                 password, $"{EffectiveConfiguration.SecretPlaceholder} is the placeholder that check-config prints; set the real password");
         }
 
-        if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is { } plaintextEndpoint)
+        if (cluster.Endpoints.FirstOrDefault(endpoint => endpoint is { IsTls: false, Socket: null }) is { } plaintextEndpoint)
         {
             errors.AddWarning(user, $"the password is sent unencrypted to {plaintextEndpoint}");
         }

@@ -11,9 +11,9 @@ internal static class ClusterSettings
 
     public static readonly EndpointsSetting Endpoints = Group.Add(new EndpointsSetting(
         "endpoints --endpoints ETCDCTL_ENDPOINTS ETCDCTL_ENDPOINT ETCDCTL_PEERS",
-        "Endpoints to probe, as host:port or URLs. Separate them with commas or repeat the flag. The default scheme is http, or https "
-            + "if a TLS option is set. NAME=URL, as in etcd's --initial-cluster, uses NAME instead of the address as the "
-            + "etcd_endpoint label.")
+        "Endpoints to probe, as host:port or as http, https, unix or unixs URLs. Separate them with commas or repeat the flag. "
+            + "host:port and unix:// use TLS if a TLS option is set. NAME=URL, as in etcd's --initial-cluster, uses NAME instead of the "
+            + "address as the etcd_endpoint label.")
     {
         IsRepeatable = true,
         DefaultText = "127.0.0.1:2379", // The same default as etcdctl.

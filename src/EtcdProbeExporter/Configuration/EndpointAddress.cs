@@ -1,4 +1,5 @@
 using System.Net;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Configuration;
 
@@ -10,6 +11,16 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
 {
     public const int DefaultPort = 2379;
 
+    public const string CredentialsError = "an endpoint must not contain credentials; use --user or auth.username";
+
+    public const string WhitespaceError = "an endpoint must not contain whitespace";
+
+    /// <summary>
+    /// The Unix socket to connect to, or null for TCP. With a socket, <see cref="Host"/> is 127.0.0.1 because the member is local, and
+    /// <see cref="Uri"/> only supplies the HTTP scheme and authority.
+    /// </summary>
+    public UnixSocketAddress? Socket { get; init; }
+
     /// <summary>The URL of the member's own metrics, or null if none is configured for this endpoint.</summary>
     public Uri? MetricsUrl { get; init; }
 
@@ -19,52 +30,64 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     /// </summary>
     public string? Name { get; init; }
 
-    /// <summary>The value of the <c>etcd_endpoint</c> label: the name if there is one, and otherwise host:port.</summary>
+    /// <summary>The value of the <c>etcd_endpoint</c> label: the name if there is one, and otherwise <see cref="Authority"/>.</summary>
     public string Label => Name ?? Authority;
 
-    /// <summary>The address as host:port, with an IPv6 address in brackets.</summary>
-    public string Authority { get; } = $"{HostName.FormatForUrl(Host)}:{Port}";
+    /// <summary>The address as host:port, with an IPv6 address in brackets. A socket is <c>unix://PATH</c>, with or without TLS.</summary>
+    public string Authority => Socket is null ? TcpAuthority : $"unix://{Socket.Path}";
 
     public bool IsTls => Scheme == "https";
 
     /// <summary>Whether this is a loopback address, which does not identify the member to other machines.</summary>
     public bool IsLoopback => IsLoopbackHost(Host);
 
-    public Uri Uri => new($"{Scheme}://{Authority}/");
+    public Uri Uri => new($"{Scheme}://{TcpAuthority}/");
 
-    public override string ToString() => $"{Scheme}://{Authority}";
+    private string TcpAuthority { get; } = $"{HostName.FormatForUrl(Host)}:{Port}";
+
+    public override string ToString() => Socket is null ? $"{Scheme}://{Authority}" : $"{(IsTls ? "unixs" : "unix")}://{Socket.Path}";
 
     /// <summary>
-    /// Returns whether a client URL from the member list is a loopback address. Such a URL has a scheme, host and port, but no path (etcd
-    /// pkg/types/urls.go).
+    /// Returns whether a client URL from the member list is a loopback address or a Unix socket. A TCP URL has a scheme, host and port, but
+    /// no path (etcd pkg/types/urls.go).
     /// </summary>
     public static bool IsLoopbackUrl(string url)
     {
         var authority = url.AsSpan(url.IndexOf("://", StringComparison.Ordinal) is >= 0 and var scheme ? scheme + 3 : 0);
         var port = authority.LastIndexOf(':');
-        return IsLoopbackHost(authority[..(port < 0 ? authority.Length : port)].Trim("[]"));
+        return UnixSocketUrl.Parse(url) is not null || IsLoopbackHost(authority[..(port < 0 ? authority.Length : port)].Trim("[]"));
     }
+
+    /// <summary>Returns whether a client URL from the member list is the Unix socket with the given <see cref="Authority"/>.</summary>
+    public static bool IsSocketUrl(string url, string authority) =>
+        UnixSocketUrl.Parse(url) is var (socket, _) && authority == $"unix://{socket.Path}";
 
     // Connections to 0.0.0.0 and [::] also go to the local machine.
     private static bool IsLoopbackHost(ReadOnlySpan<char> host) => host is "localhost"
         || (IPAddress.TryParse(host, out var ip) && (IPAddress.IsLoopback(ip) || ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any)));
 
     /// <summary>
-    /// Parses <c>host</c>, <c>host:port</c> or an http(s) URL without a path. As in etcdctl, the default scheme is http, or https if the
-    /// cluster has a TLS option. The error never includes text that may contain a password.
+    /// Parses <c>host</c>, <c>host:port</c>, an http(s) URL without a path, or a unix(s) URL. As in etcdctl, an address without a scheme
+    /// and a <c>unix</c> URL use TLS if the cluster has a TLS option. The error never includes text that may contain a password.
     /// </summary>
     public static (EndpointAddress? Address, string? Error) Parse(string text, bool tlsByDefault)
     {
+        if (UnixSocketUrl.Parse(text) is var (socket, requiresTls))
+        {
+            var address = new EndpointAddress(requiresTls || tlsByDefault ? "https" : "http", "127.0.0.1", DefaultPort) { Socket = socket };
+            return UnixSocketUrl.Validate(socket.Path) is { } pathError ? (null, pathError) : (address, null);
+        }
+
         var parts = text.Split("://", 2);
         var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : tlsByDefault ? "https" : "http";
 
         // Other tools print endpoints with a trailing slash, which is ignored.
         var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
         var (host, port, authorityError) = HostAndPort.Parse(authority);
-        var error = scheme is not ("http" or "https") ? "unsupported scheme; use http:// or https://"
-            : authority.Contains('@') ? "an endpoint must not contain credentials; use --user or auth.username"
+        var error = scheme is not ("http" or "https") ? "unsupported scheme; use http://, https://, unix:// or unixs://"
+            : authority.Contains('@') ? CredentialsError
             : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint must not contain a path or query"
-            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? "an endpoint must not contain whitespace"
+            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? WhitespaceError
             : authorityError;
         return (error is null ? new EndpointAddress(scheme, host, port) : null, error);
     }

@@ -30,7 +30,8 @@ internal sealed partial class EndpointsSetting(string names, string help)
         return SeparatorRegex().Split(text).Select(item =>
         {
             var entry = raw with { Text = item, DisplayText = item };
-            return item.Split('=', 2) is [var name, var address]
+            var isSocketPath = item.Split('=')[0].Contains('/') && UnixSocketUrl.Parse(item) is not null; // A path may contain '='.
+            return !isSocketPath && item.Split('=', 2) is [var name, var address]
                 ? new RawEndpoint(entry with { Text = address }, entry with { Text = name })
                 : new RawEndpoint(entry);
         });

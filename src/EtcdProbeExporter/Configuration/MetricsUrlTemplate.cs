@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>
@@ -16,8 +18,12 @@ internal static class MetricsUrlTemplate
     /// Gets the endpoint's own URL, falling back to the cluster's template and then to <c>/metrics</c> at the client address.
     /// </summary>
     public static Uri Resolve(ClusterConfiguration cluster, EndpointAddress endpoint) =>
-        endpoint.MetricsUrl ?? Expand(cluster.MetricsUrl ?? $"{endpoint}", endpoint.Host).Url
+        endpoint.MetricsUrl ?? Expand(cluster.MetricsUrl ?? GetClientUrl(endpoint), endpoint.Host).Url
         ?? throw new UriFormatException($"metrics_url is not a valid URL for the endpoint {endpoint}");
+
+    /// <summary>Returns the Unix socket over which the URL from <see cref="Resolve"/> must be requested, or null for TCP.</summary>
+    public static UnixSocketAddress? GetSocket(ClusterConfiguration cluster, EndpointAddress endpoint) =>
+        endpoint.MetricsUrl is null && cluster.MetricsUrl is null ? endpoint.Socket : null;
 
     /// <param name="host">The host to substitute, or null to use a placeholder when only validating the template.</param>
     public static (Uri? Url, string? Error) Expand(string template, string? host = null) =>
@@ -27,6 +33,9 @@ internal static class MetricsUrlTemplate
             { UserInfo: "", Fragment: "" } url => (url.AbsolutePath == "/" ? new Uri(url, DefaultPath) : url, null),
             _ => (null, "the URL must not contain credentials or a fragment"),
         };
+
+    private static string GetClientUrl(EndpointAddress endpoint) =>
+        endpoint.Socket is not { } socket ? $"{endpoint}" : endpoint.IsTls ? $"https://{socket.ServerName}" : "http://localhost";
 
     private static string? Validate(string template) =>
         template.Contains(HostPlaceholder, StringComparison.Ordinal) ? Expand(template).Error

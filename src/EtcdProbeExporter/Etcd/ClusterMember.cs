@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 
@@ -18,9 +19,9 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
 
     public bool NeverStarted => Name.Length == 0 && ClientUrls.Count == 0;
 
-    /// <summary>Returns whether one of the member's client URLs has the given host and port.</summary>
-    public bool Advertises(string authority) => ClientUrls.Any(url =>
-        Uri.TryCreate(url, UriKind.Absolute, out var uri) && string.Equals(uri.Authority, authority, StringComparison.OrdinalIgnoreCase));
+    /// <summary>Returns whether one of the member's client URLs has the given <see cref="EndpointAddress.Authority"/>.</summary>
+    public bool Advertises(string authority) => ClientUrls.Any(url => EndpointAddress.IsSocketUrl(url, authority)
+        || (Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Authority.Equals(authority, StringComparison.OrdinalIgnoreCase)));
 
     public static ClusterMember From(Member member) => new(
         member.ID, UntrustedText.Sanitize(member.Name, UntrustedText.MaxNameLength), LimitUrls(member.ClientURLs), member.IsLearner)

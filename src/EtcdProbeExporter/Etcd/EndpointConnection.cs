@@ -25,6 +25,7 @@ internal sealed class EndpointConnection : IDisposable
         {
             UseLargeWindow = useLargeWindow,
             Resolver = cluster.Resolver,
+            UnixSocket = address.Socket,
         };
 
         var tokenProvider = cluster.Configuration.Auth is { } auth

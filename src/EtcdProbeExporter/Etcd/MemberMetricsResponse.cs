@@ -55,7 +55,7 @@ internal sealed class MemberMetricsResponse : IDisposable
         var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
         var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.CreateClientOptions(url.Host) : null;
         tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
-        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan);
+        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan, MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint));
         HttpResponseMessage? response = null;
         try
         {

@@ -84,6 +84,7 @@ internal sealed record RunbookContext
                 Node = endpoint.IsLoopback ? endpoint.Name ?? endpoint.Host : endpoint.Host,
                 Member = endpoint.Name ?? "",
                 Metrics = MetricsUrlTemplate.Resolve(cluster, endpoint).ToString(),
+                MetricsSocket = MetricsUrlTemplate.GetSocket(cluster, endpoint)?.Path,
             },
         };
         return context.WithCredentials(cluster);
@@ -198,6 +199,10 @@ internal sealed record RunbookEndpoint
 
     /// <summary>The URL of the member's metrics, or null if it is unknown.</summary>
     public string? Metrics { get; init; }
+
+    /// <summary>The Unix socket over which <see cref="Metrics"/> must be requested, or null for TCP.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? MetricsSocket { get; init; }
 }
 
 /// <summary>A member, its client address and whether it is the leader. The property names are JSON fields.</summary>

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration;
 
 namespace EtcdProbeExporter.Runbooks;
 
@@ -60,7 +61,8 @@ internal sealed partial class RunbookSubstitutions
 
     public RunbookContext Context { get; }
 
-    private bool IsTls => Context.Endpoints.Any(endpoint => endpoint.StartsWith("https:", StringComparison.Ordinal));
+    private bool IsTls => Context.Endpoints.Any(endpoint =>
+        endpoint.StartsWith("https:", StringComparison.Ordinal) || UnixSocketUrl.Parse(endpoint) is (_, true));
 
     /// <summary>
     /// The TLS files with their curl options and etcdctl variables. Empty for a plaintext cluster, because they would make etcdctl use TLS.
@@ -96,7 +98,7 @@ internal sealed partial class RunbookSubstitutions
 
         if (!line.StartsWith("export ", StringComparison.Ordinal))
         {
-            return [PrepareCommand(line)];
+            return [AdaptToSocket(PrepareCommand(line))];
         }
 
         var assignments = AssignmentRegex().Matches(line);
@@ -154,6 +156,23 @@ internal sealed partial class RunbookSubstitutions
             : guarded;
     }
 
+    /// <summary>Rewrites the curl, openssl and nc commands that connect to the affected endpoint if it is a Unix socket.</summary>
+    private string AdaptToSocket(string line)
+    {
+        if (Context.Concerned is not { } affected || UnixSocketUrl.Parse(affected.Address) is null)
+        {
+            return line;
+        }
+
+        const string SocketPath = "\"${ENDPOINT#*://}\"";
+        var metrics = $"\"${MetricsVariable}\"";
+        line = NetcatRegex().Replace(line, _ => $"nc -vzU {SocketPath}")
+            .Replace("-connect ${ENDPOINT#*://}", $"-unix {SocketPath}", StringComparison.Ordinal);
+        return affected.MetricsSocket is { } socket && ShellQuote(socket) is { } quoted
+            ? line.Replace(metrics, $"--unix-socket {quoted} {metrics}", StringComparison.Ordinal)
+            : line;
+    }
+
     private IEnumerable<string> GetCredentialLines()
     {
         var paths = TlsFiles.Where(file => ShellQuote(file.Path) is not null).Select(file => $"{file.Variable}={ShellQuote(file.Path)}")
@@ -176,6 +195,9 @@ internal sealed partial class RunbookSubstitutions
 
     [GeneratedRegex(@"\b(?<name>[A-Z_]+)=(?<value>\S+)")]
     private static partial Regex AssignmentRegex();
+
+    [GeneratedRegex(@"nc -vz \$\(echo \$\{ENDPOINT#.*'\)")]
+    private static partial Regex NetcatRegex();
 
     [GeneratedRegex(@"\s{2,}#.*$")]
     private static partial Regex CommentRegex();

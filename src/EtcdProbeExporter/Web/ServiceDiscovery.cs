@@ -37,6 +37,7 @@ internal static class ServiceDiscovery
     private static DiscoveredTarget CreateTarget(
         ClusterConfiguration cluster, EndpointAddress endpoint, string member, ScrapeAddress exporter, bool direct)
     {
+        direct &= MetricsUrlTemplate.GetSocket(cluster, endpoint) is null; // Prometheus needs a TCP target, so the exporter relays.
         var url = MetricsUrlTemplate.Resolve(cluster, endpoint);
         var labels = new Dictionary<string, string>
         {

@@ -5,6 +5,7 @@ namespace EtcdProbeExporter.Tests.Configuration;
 public sealed class EndpointAddressTests
 {
     [Theory]
+    [InlineData("unix:2379", "http://unix:2379")]
     [InlineData("etcd-1", "http://etcd-1:2379")]
     [InlineData("etcd_1:2380", "http://etcd_1:2380")]
     [InlineData("ETCD.Example.COM:2379", "http://etcd.example.com:2379")]
@@ -50,7 +51,11 @@ public sealed class EndpointAddressTests
     [InlineData("", "the host is missing")]
     [InlineData("http://", "the host is missing")]
     [InlineData(":2379", "the host is missing")]
-    [InlineData("unix:///run/etcd.sock", "unsupported scheme; use http:// or https://")]
+    [InlineData("ftp://etcd", "unsupported scheme; use http://, https://, unix:// or unixs://")]
+    [InlineData("unix://", "expected the path of a socket, as in unix:///run/etcd.sock")]
+    [InlineData("unixs:///run/", "expected the path of a socket, as in unix:///run/etcd.sock")]
+    [InlineData("unix:///run/a b", "an endpoint must not contain whitespace")]
+    [InlineData("unix://root:secret@etcd:2379", "an endpoint must not contain credentials; use --user or auth.username")]
     [InlineData("http://etcd:2379/v3", "an endpoint must not contain a path or query")]
     [InlineData("http://etcd:2379?x=1", "an endpoint must not contain a path or query")]
     [InlineData("http://root:secret@etcd:2379", "an endpoint must not contain credentials; use --user or auth.username")]

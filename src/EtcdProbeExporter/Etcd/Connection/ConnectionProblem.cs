@@ -53,4 +53,7 @@ internal enum ConnectionProblem : byte
 
     /// <summary>The server certificate does not chain to a trusted CA.</summary>
     CertificateUntrusted,
+
+    /// <summary>The exporter's user lacks permission to connect to the Unix socket.</summary>
+    SocketAccessDenied,
 }

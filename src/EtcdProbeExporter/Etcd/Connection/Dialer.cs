@@ -31,6 +31,9 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     /// <summary>Resolves host names to IP addresses.</summary>
     public HostResolver Resolver { get; set; } = DnsResolver.Default.ResolveAsync;
 
+    /// <summary>The Unix socket to connect to instead of the host and port, or null to use TCP.</summary>
+    public UnixSocketAddress? UnixSocket { get; set; }
+
     /// <summary>Opens a connection.</summary>
     /// <returns>The stream to read and write, and the underlying socket stream.</returns>
     /// <exception cref="ConnectionEndedException">The connection could not be established.</exception>
@@ -43,7 +46,9 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         Socket? socket = null;
         try
         {
-            socket = await ConnectAsync(await ResolveAsync(progress, linked.Token), progress, linked.Token);
+            socket = UnixSocket is { } unixSocket
+                ? await ConnectAsync(unixSocket, progress, linked.Token)
+                : await ConnectAsync(await ResolveAsync(progress, linked.Token), progress, linked.Token);
             var plain = progress.Transport = new GuardedSocketStream(socket, time);
             Stream stream = tls is null ? plain : await AuthenticateAsync(plain, tls, progress, linked.Token);
             onAttempt(progress.EndPhase(isFailed: false));
@@ -59,6 +64,32 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             }
 
             throw new ConnectionEndedException(OnDialFailed(e, progress, deadline.IsCancellationRequested), e);
+        }
+    }
+
+    /// <summary>Connects to a Unix socket.</summary>
+    /// <exception cref="SocketException">The connection failed. A missing socket file is reported as a refused connection.</exception>
+    public static async Task<Socket> ConnectUnixSocketAsync(UnixSocketAddress unixSocket, CancellationToken cancellationToken)
+    {
+#pragma warning disable RS0030 // This is the only place that opens Unix sockets to etcd.
+        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+#pragma warning restore RS0030
+        try
+        {
+            await socket.ConnectAsync(unixSocket.ToEndPoint(), cancellationToken);
+            return socket;
+        }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.AddressNotAvailable)
+        {
+            // .NET reports ENOENT as "Cannot assign requested address". etcd removes the file when it stops (etcd
+            // client/pkg/transport/unix_listener.go: Close), so this is the equivalent of a closed port.
+            socket.Dispose();
+            throw new SocketException((int)SocketError.ConnectionRefused, "No such file or directory");
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
         }
     }
 
@@ -78,12 +109,12 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     }
 
     /// <param name="cause">The exception, or null if the phase timed out.</param>
-    private static GrpcFailure CreatePhaseFailure(ConnectPhase phase, Exception? cause)
+    private GrpcFailure CreatePhaseFailure(ConnectPhase phase, Exception? cause)
     {
         var (prefix, timedOut) = phase switch
         {
             ConnectPhase.Dns => ("DNS", "lookup timed out"),
-            ConnectPhase.Connect => ("Connect", "TCP connection timed out"),
+            ConnectPhase.Connect => ("Connect", UnixSocket is null ? "TCP connection timed out" : "connection timed out"),
             _ => ("TLS", "handshake timed out"),
         };
         var text = $"{prefix}: {cause?.Message ?? timedOut}";
@@ -97,7 +128,10 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
                 cause is null || error == SocketError.TryAgain ? ConnectionProblem.DnsUnresponsive : ConnectionProblem.HostNotFound),
             ConnectPhase.Connect => GrpcFailure.Unreachable(
                 GrpcFailureKind.Connect, text,
-                error == SocketError.ConnectionRefused ? ConnectionProblem.ConnectionRefused : ConnectionProblem.HostUnreachable),
+                error == SocketError.ConnectionRefused ? ConnectionProblem.ConnectionRefused
+                    : UnixSocket is null ? ConnectionProblem.HostUnreachable
+                    : error == SocketError.AccessDenied ? ConnectionProblem.SocketAccessDenied
+                    : null),
 
             // A handshake timeout is not a certificate problem. A frozen process behaves this way, because its kernel still accepts TCP
             // connections.
@@ -128,6 +162,12 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
         progress.StartPhase(ConnectPhase.Dns);
         return await Resolver(address.DnsSafeHost, cancellationToken);
+    }
+
+    private static Task<Socket> ConnectAsync(UnixSocketAddress unixSocket, DialProgress progress, CancellationToken cancellationToken)
+    {
+        progress.StartPhase(ConnectPhase.Connect);
+        return ConnectUnixSocketAsync(unixSocket, cancellationToken);
     }
 
     private async Task<Socket> ConnectAsync(IPAddress[] addresses, DialProgress progress, CancellationToken cancellationToken)
@@ -173,7 +213,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     {
         progress.StartPhase(ConnectPhase.Tls);
         var stream = new GuardedSslStream(transport);
-        var options = credentials.CreateClientOptions(address.DnsSafeHost);
+        var options = credentials.CreateClientOptions(UnixSocket?.ServerName ?? address.DnsSafeHost);
         var validate = options.RemoteCertificateValidationCallback!;
         options.RemoteCertificateValidationCallback = (sender, certificate, chain, errors) =>
         {

@@ -115,6 +115,13 @@ internal sealed class GrpcConnection : IDisposable
         set => _dialer.Resolver = value;
     }
 
+    /// <summary>See <see cref="Dialer.UnixSocket"/>.</summary>
+    public UnixSocketAddress? UnixSocket
+    {
+        get => _dialer.UnixSocket;
+        init => _dialer.UnixSocket = value;
+    }
+
     /// <summary>See <see cref="IdleTimer.IdleSince"/>. The idle period continues across reconnects.</summary>
     public Instant? IdleSince => _idleTimer.IdleSince;
 

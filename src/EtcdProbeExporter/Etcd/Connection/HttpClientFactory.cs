@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
@@ -10,7 +11,8 @@ namespace EtcdProbeExporter.Etcd.Connection;
 internal static class HttpClientFactory
 {
     /// <param name="tls">The TLS options, or null if the address does not use https.</param>
-    public static HttpClient Create(SslClientAuthenticationOptions? tls, TimeSpan timeout)
+    /// <param name="unixSocket">The socket to connect to instead of the request's host, or null to use TCP.</param>
+    public static HttpClient Create(SslClientAuthenticationOptions? tls, TimeSpan timeout, UnixSocketAddress? unixSocket = null)
     {
         var handler = new SocketsHttpHandler
         {
@@ -20,7 +22,9 @@ internal static class HttpClientFactory
             ActivityHeadersPropagator = null, // Do not send traceparent, because the server is not part of a trace.
             MaxResponseDrainSize = 0, // Do not wait for an unwanted response body.
             SslOptions = tls ?? new(),
-            ConnectCallback = ConnectAsync,
+            ConnectCallback = async (context, cancellationToken) => unixSocket is null
+                ? await ConnectAsync(context, cancellationToken)
+                : new NetworkStream(await Dialer.ConnectUnixSocketAsync(unixSocket, cancellationToken), ownsSocket: true),
         };
         return new HttpClient(handler) { Timeout = timeout };
     }

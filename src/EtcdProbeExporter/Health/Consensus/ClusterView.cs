@@ -101,8 +101,8 @@ internal sealed record ClusterView
         }
 
         var address = "://" + endpoint.Address.Authority;
-        var member = MemberList?
-            .FirstOrDefault(m => m.ClientUrls.Any(url => url.EndsWith(address, StringComparison.OrdinalIgnoreCase)));
+        var member = MemberList?.FirstOrDefault(m => endpoint.Address.Socket is not null ? m.Advertises(endpoint.Address.Authority)
+            : m.ClientUrls.Any(url => url.EndsWith(address, StringComparison.OrdinalIgnoreCase)));
         return member is null ? null : (member.Id, member.Name);
     }
 

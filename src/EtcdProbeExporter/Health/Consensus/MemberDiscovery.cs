@@ -31,6 +31,9 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// </summary>
     private readonly bool _allowsLoopback = cluster.Endpoints.Any(e => e.IsLoopback);
 
+    /// <summary>Unix sockets are followed only if a configured endpoint is one, because a path could name any local service.</summary>
+    private readonly bool _allowsSockets = cluster.Endpoints.Any(e => e.Socket is not null);
+
     /// <summary>The number of members in the latest list that are not probed because of <see cref="MaxDiscoveredEndpoints"/>.</summary>
     public int SkippedCount { get; private set; }
 
@@ -92,11 +95,18 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
 
     private EndpointAddress? FindAddress(ClusterMember member) => GetUsableAddresses(member).FirstOrDefault();
 
+    // Members on different hosts often advertise the same socket path, so a socket is used only if there is no TCP address.
+    private List<EndpointAddress> GetUsableAddresses(ClusterMember member)
+    {
+        var addresses = GetAllowedAddresses(member).ToList();
+        return addresses.FindAll(address => address.Socket is null) is { Count: > 0 } tcp ? tcp : addresses;
+    }
+
     // Only addresses with the configured scheme are used, so that a member list cannot make the exporter send a token in plaintext.
-    private IEnumerable<EndpointAddress> GetUsableAddresses(ClusterMember member) => member.ClientUrls
+    private IEnumerable<EndpointAddress> GetAllowedAddresses(ClusterMember member) => member.ClientUrls
         .Where(url => _allowsLoopback || !EndpointAddress.IsLoopbackUrl(url))
         .Select(url => EndpointAddress.Parse(url, _usesTls).Address).OfType<EndpointAddress>()
-        .Where(address => address.IsTls == _usesTls);
+        .Where(address => address.IsTls == _usesTls && (address.Socket is null || _allowsSockets));
 }
 
 /// <summary>
