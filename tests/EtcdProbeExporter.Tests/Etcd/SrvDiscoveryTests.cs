@@ -32,6 +32,7 @@ public sealed class SrvDiscoveryTests
     public async Task Domain_with_a_trailing_dot_is_queried_without_search_domains()
     {
         const string Record = "_etcd-client._tcp.example.com.";
+        _records.Clear();
         _records[Record] = [new("absolute.example.com", 2379)];
 
         (await DiscoverAsync("{discovery_srv: example.com.}")).SingleCluster().Endpoints.Select(endpoint => endpoint.Host).Should()
