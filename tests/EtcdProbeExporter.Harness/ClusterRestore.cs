@@ -6,10 +6,12 @@ namespace EtcdProbeExporter.Harness;
 internal static class ClusterRestore
 {
     /// <summary>Saves a snapshot of the first member and returns its path.</summary>
-    public static async Task<string> SaveSnapshotAsync(EtcdCluster etcd)
+    /// <param name="etcd">The cluster.</param>
+    /// <param name="credentials">The etcdctl flags that a secured cluster requires.</param>
+    public static async Task<string> SaveSnapshotAsync(EtcdCluster etcd, params string[] credentials)
     {
         var file = Path.Combine(etcd.DataDirectory, $"snapshot-{Guid.NewGuid():N}.db");
-        await etcd.EtcdctlAsync(["snapshot", "save", file], etcd.Members[0].Endpoint);
+        await etcd.EtcdctlAsync([.. credentials, "snapshot", "save", file], etcd.Members[0].Endpoint);
         return file;
     }
 
@@ -20,6 +22,22 @@ internal static class ClusterRestore
     /// 3.5.</param>
     /// <param name="betweenStarts">An optional callback that is awaited between member starts.</param>
     public static async Task RestoreAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0, Func<Task>? betweenStarts = null)
+    {
+        await RestoreDataAsync(etcd, snapshot, revisionBump);
+        foreach (var member in etcd.Members)
+        {
+            member.Start();
+            if (betweenStarts is not null && member != etcd.Members[^1])
+            {
+                await betweenStarts();
+            }
+        }
+
+        await etcd.WaitForLeaderAsync();
+    }
+
+    /// <summary>Stops all members and restores their data directories. See <see cref="RestoreAsync"/> for the parameters.</summary>
+    public static async Task RestoreDataAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0)
     {
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         foreach (var member in etcd.Members)
@@ -37,16 +55,5 @@ internal static class ClusterRestore
                 ],
                 new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
         }
-
-        foreach (var member in etcd.Members)
-        {
-            member.Start();
-            if (betweenStarts is not null && member != etcd.Members[^1])
-            {
-                await betweenStarts();
-            }
-        }
-
-        await etcd.WaitForLeaderAsync();
     }
 }

@@ -151,6 +151,21 @@ public sealed class EtcdClientTests
         server.Methods.Should().Equal("Authenticate", "Range", "Authenticate", "Range");
     }
 
+    /// <summary>Without a token, etcd takes the user from the client certificate if there is one.</summary>
+    [Theory]
+    [InlineData(EtcdErrors.UserEmpty)]
+    [InlineData(EtcdErrors.PermissionDenied)]
+    public async Task Client_authenticates_when_authentication_is_enabled_later(string rejection)
+    {
+        await using var server = await RecordingServer.StartAsync(_time, CreateTokenProvider());
+        server.Handlers["Authenticate"] = _ => EtcdErrors.AuthNotEnabled;
+        await server.Client.StatusAsync(Timeout, default);
+        server.Handlers["Authenticate"] = _ => new AuthenticateResponse { Token = "first" };
+        server.Handlers["Put"] = request => request.Token is null ? rejection : new PutResponse();
+
+        (await server.Client.PutAsync(Key, Value, 1, Timeout, default)).IsOk.Should().BeTrue();
+    }
+
     [Fact]
     public async Task Other_errors_are_not_retried_and_keep_the_token()
     {
