@@ -10,9 +10,18 @@ namespace EtcdProbeExporter.Etcd;
 /// attempt, and a rejected attempt is followed by a delay unless the password changes. If an attempt outlasts the call that started it, the
 /// next call uses its token.
 /// </summary>
+/// <remarks>
+/// A member does not always reject a bad token. A simple token contains a raft index, and the member blocks each request until it has
+/// applied that index (etcd server/auth/simple_token.go, isValidSimpleToken). After a snapshot restore, it may never reach the index (etcd
+/// issue 11377). A token is therefore renewed after a reconnect, unless a read shows that it still works. Calls use the old token until the
+/// new one arrives, because authentication hangs on a member that has no quorum or a hung disk.
+/// </remarks>
 /// <param name="getPassword">Returns the current password. It must not throw.</param>
 internal sealed class AuthTokenProvider(string user, Func<string> getPassword, TimeProvider time)
 {
+    /// <summary>The token that is cached while authentication is disabled.</summary>
+    public const string AuthDisabledToken = "";
+
     private static readonly TimeSpan DelayAfterRejection = TimeSpan.FromSeconds(5);
 
     /// <summary>The delay after a transient error, such as one caused by an election.</summary>
@@ -34,6 +43,8 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
     private int _latestAttempt;
     private long _attemptStartedAt;
     private string? _token;
+    private volatile int _verifiedConnection; // The number of the latest connection on which the token was issued or accepted.
+    private Task<(string? Token, GrpcFailure? Failure)>? _renewal;
     private GrpcFailure? _failure;
     private string? _failedPassword;
     private long _failedAt;
@@ -46,7 +57,9 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
     {
         if (_token is { } cached)
         {
-            return (cached, null);
+            return _verifiedConnection != connection.ConnectionCount && Renew(connection) is { IsFaulted: true } faulted
+                ? await faulted
+                : (cached, null);
         }
 
         var startedAt = time.GetTimestamp();
@@ -77,6 +90,22 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
     /// </summary>
     public void Invalidate(string token) => Interlocked.CompareExchange(ref _token, null, token);
 
+    /// <summary>Records that a request that requires the token succeeded, so that the token is not renewed on this connection.</summary>
+    public void OnTokenAccepted(GrpcConnection connection) => _verifiedConnection = connection.ConnectionCount;
+
+    /// <summary>Takes over the token of a connection that is being replaced, unless this provider has obtained its own.</summary>
+    public void InheritToken(AuthTokenProvider previous)
+    {
+        lock (_lock)
+        {
+            if (_token is null)
+            {
+                _verifiedConnection = -1;
+                _token = previous._token;
+            }
+        }
+    }
+
     /// <summary>
     /// Returns whether the member rejected a call because of its token. The call had no effect, and re-authenticating may help.
     /// </summary>
@@ -90,6 +119,26 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
         FailureReasons.Classify(failure) is FailureReason.Unauthenticated or FailureReason.PermissionDenied
             ? DelayAfterRejection
             : DelayAfterTransientError;
+
+    /// <summary>
+    /// Starts an attempt in the background, unless one is pending or too recent. No call awaits that attempt, so the method returns the
+    /// previous one, whose exception the caller must propagate.
+    /// </summary>
+    private Task<(string? Token, GrpcFailure? Failure)>? Renew(GrpcConnection connection)
+    {
+        lock (_lock)
+        {
+            if (_pending is not null || _verifiedConnection == connection.ConnectionCount
+                || (_latestAttempt > 0 && time.GetElapsedTime(_attemptStartedAt) < MinHedgeDelay) || GetRecentFailure() is not null)
+            {
+                return null;
+            }
+
+            var previous = _renewal;
+            _renewal = StartAttemptAsync(connection);
+            return previous;
+        }
+    }
 
     /// <summary>Returns the result of the next attempt to complete, or the previous failure while its retry delay is in effect.</summary>
     private Task<(string? Token, GrpcFailure? Failure)> StartOrJoinAttemptAsync(GrpcConnection connection, TimeSpan timeout)
@@ -106,17 +155,25 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
                 return _pending.Task;
             }
 
-            // A changed password skips the retry delay.
-            if (_failure is { } recent && _failedPassword == getPassword() && time.GetElapsedTime(_failedAt) < GetRetryDelay(recent))
-            {
-                return Task.FromResult<(string?, GrpcFailure?)>((null, recent));
-            }
-
-            _pending ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            _attemptStartedAt = time.GetTimestamp();
-            _ = AuthenticateAsync(connection, ++_latestAttempt);
-            return _pending.Task;
+            return GetRecentFailure() is { } recent
+                ? Task.FromResult<(string?, GrpcFailure?)>((null, recent))
+                : StartAttemptAsync(connection);
         }
+    }
+
+    /// <summary>Returns the previous failure while its retry delay is in effect. A changed password skips the delay.</summary>
+    private GrpcFailure? GetRecentFailure() =>
+        _failure is { } failure && time.GetElapsedTime(_failedAt) < GetRetryDelay(failure) && _failedPassword == getPassword()
+            ? failure
+            : null;
+
+    /// <summary>Starts an attempt. The caller must hold the lock.</summary>
+    private Task<(string? Token, GrpcFailure? Failure)> StartAttemptAsync(GrpcConnection connection)
+    {
+        _pending ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _attemptStartedAt = time.GetTimestamp();
+        _ = AuthenticateAsync(connection, ++_latestAttempt);
+        return _pending.Task;
     }
 
     /// <summary>
@@ -136,8 +193,10 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
             {
                 if (response.IsOk || response.Failure.Detail.StartsWith(EtcdErrors.AuthNotEnabled, StringComparison.Ordinal))
                 {
+                    _verifiedConnection = connection.ConnectionCount;
+
                     // As in etcd's own client, a user name is not an error if authentication is disabled.
-                    _token = response.IsOk ? response.Message.Token : "";
+                    _token = response.IsOk ? response.Message.Token : AuthDisabledToken;
                     _failure = null;
                     CompletePending(pending => pending.SetResult((_token, null)));
                 }

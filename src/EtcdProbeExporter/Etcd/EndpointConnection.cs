@@ -11,6 +11,7 @@ namespace EtcdProbeExporter.Etcd;
 internal sealed class EndpointConnection : IDisposable
 {
     private readonly CancellationTokenSource _retired = new();
+    private readonly AuthTokenProvider? _tokenProvider;
     private int _referenceCount = 1; // The initial reference belongs to the owner and is released by Retire.
 
     /// <summary>Creates the client. The network connection is opened on first use.</summary>
@@ -28,9 +29,9 @@ internal sealed class EndpointConnection : IDisposable
             UnixSocket = address.Socket,
         };
 
-        var tokenProvider = cluster.Configuration.Auth is { } auth
+        _tokenProvider = cluster.Configuration.Auth is { } auth
             ? new AuthTokenProvider(auth.Username, cluster.Credentials.GetPassword, cluster.Time) : null;
-        Client = new EtcdClient(Connection, tokenProvider, cluster.Time);
+        Client = new EtcdClient(Connection, _tokenProvider, cluster.Time);
         OpenedAt = cluster.Time.Now();
         RetiredToken = _retired.Token;
     }
@@ -49,6 +50,15 @@ internal sealed class EndpointConnection : IDisposable
 
     /// <summary>Canceled when this connection is retired, so that long-running streams can move to its replacement.</summary>
     public CancellationToken RetiredToken { get; }
+
+    /// <inheritdoc cref="AuthTokenProvider.InheritToken"/>
+    public void InheritToken(EndpointConnection previous)
+    {
+        if (previous._tokenProvider is { } provider)
+        {
+            _tokenProvider?.InheritToken(provider);
+        }
+    }
 
     /// <summary>Releases the owner's reference. The connection closes after its pending calls complete.</summary>
     public void Retire()

@@ -15,6 +15,9 @@ namespace EtcdProbeExporter.Etcd;
 /// </summary>
 internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? tokenProvider, TimeProvider time)
 {
+    /// <summary>The number of timeouts after which a new connection is tried. A single timeout is common during an election.</summary>
+    private const int RepeatedTimeoutThreshold = 2;
+
     private static readonly Metadata RequireLeaderHeaders = new() { { "hasleader", "true" } };
 
     /// <summary>
@@ -34,6 +37,13 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
 
     private readonly IConnection _etcd = new dotnet_etcd.EtcdClient(connection.Invoker).GetConnection();
     private Metadata? _headers; // Cached for the latest token.
+    private int _readTimeoutCount; // Reads that timed out since a linearizable read last had any other result.
+    private volatile bool _hasLinearizableReadTimedOut;
+
+    /// <summary>
+    /// Whether reads time out repeatedly, including the latest linearizable read. The cause can be the member, the connection or the token.
+    /// </summary>
+    public bool HasRepeatedTimeouts => _hasLinearizableReadTimedOut && Volatile.Read(ref _readTimeoutCount) >= RepeatedTimeoutThreshold;
 
     /// <summary>See <see cref="GrpcConnection.ConnectionCount"/>.</summary>
     public int ConnectionCount => connection.ConnectionCount;
@@ -97,13 +107,32 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
     /// <param name="serializable">
     /// True to read the member's local data, which may be stale. False for a linearizable read (ReadIndex).
     /// </param>
-    public Task<GrpcCallResult<RangeResponse>> GetAsync(
-        ByteString key, bool serializable, TimeSpan timeout, CancellationToken cancellationToken) =>
-        CallAsync(
-            _etcd.KVClient.RangeAsync,
-            new RangeRequest { Key = key, Limit = 1, Serializable = serializable },
-            timeout,
-            cancellationToken);
+    public async Task<GrpcCallResult<RangeResponse>> GetAsync(
+        ByteString key, bool serializable, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var request = new RangeRequest { Key = key, Limit = 1, Serializable = serializable };
+        var result = await CallAsync(_etcd.KVClient.RangeAsync, request, timeout, cancellationToken);
+        if (result.IsOk)
+        {
+            tokenProvider?.OnTokenAccepted(connection); // Status and MemberList prove nothing, because some releases ignore the token.
+        }
+
+        if (!result.IsOk && FailureReasons.Classify(result.Failure) == FailureReason.Timeout)
+        {
+            Interlocked.Increment(ref _readTimeoutCount);
+            if (!serializable)
+            {
+                _hasLinearizableReadTimedOut = true;
+            }
+        }
+        else if (!serializable)
+        {
+            _hasLinearizableReadTimedOut = false;
+            Volatile.Write(ref _readTimeoutCount, 0);
+        }
+
+        return result;
+    }
 
     /// <summary>
     /// Performs a serializable read of a key range, excluding the end key, and discards the keys and values. dotnet-etcd would allocate an
@@ -245,15 +274,18 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
 
             remaining = timeout - time.GetElapsedTime(startedAt);
             var result = await connection.UnaryAsync(method, request, remaining, headers, cancellationToken, requiredConnection);
-            if (result.IsOk || !AuthTokenProvider.IsTokenRejected(result.Failure))
+
+            // Authentication may have been enabled since the member reported it as disabled. Without a token, etcd takes the user from the
+            // client certificate (etcd server/etcdserver/v3_server.go, AuthInfoFromCtx), and that user may have no permissions.
+            var assumesAuthDisabled = headers is null && failure is null;
+            if (result.IsOk
+                || !(AuthTokenProvider.IsTokenRejected(result.Failure)
+                    || (assumesAuthDisabled && FailureReasons.Classify(result.Failure) == FailureReason.PermissionDenied)))
             {
                 return result;
             }
 
-            if (headers is [var token])
-            {
-                tokenProvider.Invalidate(token.Value);
-            }
+            tokenProvider.Invalidate(headers is [var token] ? token.Value : AuthTokenProvider.AuthDisabledToken);
 
             // The second attempt does not count as a probe retry, because a member does not process a request whose token it rejects. JWT
             // tokens expire every five minutes, and a simple token is lost when its member restarts. etcd's own client also

@@ -3,15 +3,15 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// Schedules reconnect attempts to an unresponsive endpoint, so that a frozen member is not flooded. The first attempt is immediate, and
-/// the delay then doubles from 1 s up to 30 s. A change in the host's DNS addresses allows an immediate attempt. This class is not
-/// thread-safe, and the caller supplies the time.
+/// Schedules reconnect attempts, so that an unhealthy member is not flooded with connections and logins. The first attempt is immediate,
+/// and the delay then doubles from 1 s up to two probe intervals, but to at least 10 s and at most 30 s. A change in the host's DNS
+/// addresses allows an immediate attempt. This class is not thread-safe, and the caller supplies the time.
 /// </summary>
-internal sealed class ReconnectBackoff
+internal sealed class ReconnectBackoff(TimeSpan probeInterval)
 {
     private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
+    private readonly TimeSpan _maxDelay = (probeInterval * 2).AtLeast(TimeSpan.FromSeconds(10)).AtMost(TimeSpan.FromSeconds(30));
     private TimeSpan _delay;
     private Instant? _nextAttemptAt;
     private string? _addresses;
@@ -34,7 +34,7 @@ internal sealed class ReconnectBackoff
             return false;
         }
 
-        _delay = (_delay * 2).AtLeast(MinDelay).AtMost(MaxDelay);
+        _delay = (_delay * 2).AtLeast(MinDelay).AtMost(_maxDelay);
         _nextAttemptAt = now + _delay;
         return true;
     }

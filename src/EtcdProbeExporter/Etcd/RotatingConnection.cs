@@ -14,7 +14,8 @@ namespace EtcdProbeExporter.Etcd;
 /// </summary>
 /// <remarks>
 /// A connection whose calls have received no data for two timeouts is also replaced if a new connection responds. An unresponsive address,
-/// unlike one that refuses connections, would otherwise never trigger a new DNS lookup.
+/// unlike one that refuses connections, would otherwise never trigger a new DNS lookup. A connection that receives data but whose reads
+/// time out repeatedly is replaced if a new connection with a new token can read.
 /// </remarks>
 internal sealed partial class RotatingConnection : IDisposable
 {
@@ -28,7 +29,8 @@ internal sealed partial class RotatingConnection : IDisposable
     private readonly EndpointAddress _address;
     private readonly ClusterContext _cluster;
     private readonly Action<ConnectAttempt> _onConnectAttempt;
-    private readonly ReconnectBackoff _backoff = new();
+    private readonly ReconnectBackoff _idleBackoff;
+    private readonly ReconnectBackoff _timeoutBackoff;
     private readonly Lock _attemptLock = new();
     private readonly double _jitterFactor;
     private EndpointConnection _current;
@@ -43,6 +45,8 @@ internal sealed partial class RotatingConnection : IDisposable
         _cluster = cluster;
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Etcd);
         _onConnectAttempt = onConnectAttempt;
+        _idleBackoff = new ReconnectBackoff(cluster.Probe.Interval);
+        _timeoutBackoff = new ReconnectBackoff(cluster.Probe.Interval);
         _current = CreateConnection();
         _jitterFactor = 1 + (TickSchedule.ComputePhase(address.Label) * 0.1);
         _nextCheckAt = cluster.Time.Now() + (CheckInterval * _jitterFactor);
@@ -146,26 +150,43 @@ internal sealed partial class RotatingConnection : IDisposable
     public void Dispose() => Current.Retire();
 
     /// <summary>
-    /// Tries to replace an unresponsive connection. Probes keep using the old one meanwhile, so a frozen member that resumes is immediately
-    /// reported as healthy.
+    /// Tries to replace a connection that is unresponsive or whose reads time out. Probes keep using the old one meanwhile, so a frozen
+    /// member that resumes is immediately reported as healthy.
     /// </summary>
     private async Task ReplaceIfUnresponsiveAsync(
         Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
     {
         var connection = _current;
-        if (GetIdleDuration(connection) is not { } idleDuration)
+        var idleDuration = GetIdleDuration(connection) ?? TimeSpan.Zero;
+        if (idleDuration >= _cluster.Probe.Timeout * 2)
         {
-            _backoff.Reset();
-        }
-        else if (idleDuration >= _cluster.Probe.Timeout * 2
-            && _backoff.TryStartAttempt(_cluster.Time.Now(), await ResolveAddressesAsync(cancellationToken)))
-        {
-            if (await TryReplaceAsync((candidate, token) => ValidateResponsiveAsync(validate, candidate, token), cancellationToken))
+            if (await TryStartAttemptAsync(_idleBackoff)
+                && await TryReplaceAsync((candidate, token) => ValidateResponsiveAsync(validate, candidate, token), cancellationToken))
             {
                 connection.Connection.AbortAsTimedOut(
                     $"the connection received no data for {idleDuration.TotalSeconds:0.#}s and was replaced");
             }
+
+            return;
         }
+
+        if (connection.Connection.IdleSince is null)
+        {
+            _idleBackoff.Reset();
+        }
+
+        // A connection that has been idle for one timeout is about to count as unresponsive, and an attempt now would delay that check.
+        if (!connection.Client.HasRepeatedTimeouts)
+        {
+            _timeoutBackoff.Reset();
+        }
+        else if (idleDuration < _cluster.Probe.Timeout && await TryStartAttemptAsync(_timeoutBackoff))
+        {
+            await TryReplaceAsync(validate, cancellationToken, requiresRead: true);
+        }
+
+        async Task<bool> TryStartAttemptAsync(ReconnectBackoff backoff) =>
+            backoff.TryStartAttempt(_cluster.Time.Now(), await ResolveAddressesAsync(cancellationToken));
     }
 
     /// <summary>
@@ -216,16 +237,28 @@ internal sealed partial class RotatingConnection : IDisposable
         }
     }
 
+    /// <param name="requiresRead">
+    /// True to validate the new connection only if it can perform a linearizable read. If that read fails, the member is at fault. The
+    /// probes already report that, and validation would only add load.
+    /// </param>
     private async Task<bool> TryReplaceAsync(
-        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken, bool requiresRead = false)
     {
         var candidate = CreateConnection();
         var retired = candidate; // This ends up as whichever connection is no longer needed.
         try
         {
+            var (key, timeout) = (_cluster.Keys.Cluster, _cluster.Probe.Timeout);
+            if (requiresRead && !(await candidate.Client.GetAsync(key, serializable: false, timeout, cancellationToken)).IsOk)
+            {
+                return false;
+            }
+
             var error = await validate(candidate.Client, cancellationToken);
             if (error is null)
             {
+                // Status and MemberList can pass validation without a token while authentication hangs.
+                candidate.InheritToken(_current);
                 retired = Interlocked.Exchange(ref _current, candidate);
             }
             else if (error != _loggedError)

@@ -81,7 +81,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
     [Fact]
     public void Backoff_doubles_and_resets_when_the_address_changes()
     {
-        var backoff = new ReconnectBackoff();
+        var backoff = new ReconnectBackoff(probeInterval: TimeSpan.FromMinutes(1));
         var attempts = Enumerable.Range(0, 100).Where(s => backoff.TryStartAttempt(At(s), "10.0.0.1")).ToList();
 
         attempts.Should().Equal(0, 1, 3, 7, 15, 31, 61, 91);
