@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// positives, because another writer only increases revisions. This class is not thread-safe.
 /// <para>A suspected violation is held back until the members have been sampled again. If the whole cluster has regressed, it was restored
 /// from a snapshot (see <see cref="RegressionDetector"/>) and all earlier acknowledgments are discarded. The same happens if the cluster ID
-/// changes.</para>
+/// changes. Without Status, <see cref="HeaderRegressionDetector"/> recognizes the restore.</para>
 /// </summary>
 internal sealed class ConsistencyChecker
 {
@@ -21,13 +21,14 @@ internal sealed class ConsistencyChecker
     private const int DivergenceThreshold = 3;
 
     /// <summary>
-    /// After this many evaluations without any Status response, pending violations are reported anyway. Otherwise an etcd user without
-    /// permission for Status would never see a violation.
+    /// After a suspected violation or restore has waited this many evaluations for a Status response, the response headers decide.
+    /// Otherwise an etcd user who loses the permission for Status would never see a violation.
     /// </summary>
     private const int MaxEvaluationsWithoutStatus = 10;
 
     private readonly Dictionary<string, AcknowledgedWrites> _writesByKey = new(StringComparer.Ordinal);
     private readonly RegressionDetector _regressionDetector = new();
+    private readonly HeaderRegressionDetector _headerDetector = new();
     private readonly Dictionary<(ulong, ulong), (long Offset, int Count, Instant Until)> _revisionOffsets = [];
     private readonly List<PendingViolation> _pendingViolations = [];
     private AcknowledgedWrites _writes = new();
@@ -68,26 +69,12 @@ internal sealed class ConsistencyChecker
             return;
         }
 
-        var acknowledged = _writes.GetHighestRevisionAt(sentAt);
-        if (response.Revision < acknowledged)
+        var violation = FindViolation(response, key, modRevision, sentAt);
+        _headerDetector.OnLinearizableRead(response, violation is not null, sentAt, receivedAt);
+        if (violation is not null)
         {
-            AddPending(new ConsistencyViolation(
-                ViolationKind.StaleLinearizableRead,
-                $"a linearizable read through member {EtcdId.Format(response.MemberId)} returned revision {response.Revision}, but "
-                + $"revision {acknowledged} had been acknowledged before the read began"));
-            return;
+            _pendingViolations.Add(new PendingViolation(violation, receivedAt));
         }
-
-        var writtenRevision = _writesByKey.TryGetValue(key, out var writes) ? writes.GetHighestRevisionAt(sentAt) : 0;
-        if (modRevision is { } readRevision && readRevision < writtenRevision)
-        {
-            AddPending(new ConsistencyViolation(
-                ViolationKind.LostWrite,
-                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {readRevision} at store revision "
-                + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}"));
-        }
-
-        void AddPending(ConsistencyViolation violation) => _pendingViolations.Add(new PendingViolation(violation, receivedAt));
     }
 
     /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
@@ -104,6 +91,13 @@ internal sealed class ConsistencyChecker
             return ConsistencyResult.None;
         }
 
+        if (view.Members.Count == 0)
+        {
+            return EvaluateWithoutStatus(view, clusterId);
+        }
+
+        _evaluationsWithoutStatus = 0;
+        _headerDetector.Dismiss(); // Status is better evidence, because it includes the applied index.
         var (restore, violations) = _regressionDetector.Evaluate(view);
         if (restore is not null)
         {
@@ -116,6 +110,73 @@ internal sealed class ConsistencyChecker
             : new ConsistencyResult([.. violations, .. FindDivergences(view), .. TakeConfirmedViolations(view)], null);
     }
 
+    private ConsistencyViolation? FindViolation(ResponseMetadata response, string key, long? modRevision, Instant sentAt)
+    {
+        var acknowledged = _writes.GetHighestRevisionAt(sentAt);
+        if (response.Revision < acknowledged)
+        {
+            return new ConsistencyViolation(
+                ViolationKind.StaleLinearizableRead,
+                $"a linearizable read through member {EtcdId.Format(response.MemberId)} returned revision {response.Revision}, but "
+                + $"revision {acknowledged} had been acknowledged before the read began");
+        }
+
+        var writtenRevision = _writesByKey.TryGetValue(key, out var writes) ? writes.GetHighestRevisionAt(sentAt) : 0;
+        return modRevision < writtenRevision
+            ? new ConsistencyViolation(
+                ViolationKind.LostWrite,
+                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
+                + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}")
+            : null;
+    }
+
+    /// <summary>
+    /// Evaluates the response headers. If Status was available before, the members may only have been down, as they all are during a
+    /// snapshot restore. The evaluation then waits a limited time for Status to return.
+    /// </summary>
+    private ConsistencyResult EvaluateWithoutStatus(ClusterView view, ulong clusterId)
+    {
+        if (!_headerDetector.HasSuspicion && _pendingViolations.Count == 0)
+        {
+            return ConsistencyResult.None;
+        }
+
+        if (!_regressionDetector.IsEmpty && ++_evaluationsWithoutStatus < MaxEvaluationsWithoutStatus)
+        {
+            return ConsistencyResult.None;
+        }
+
+        var (isDecided, regression) = _headerDetector.Evaluate(view.QuorumSize);
+        if (regression is not null)
+        {
+            Reset(view, clusterId);
+            return MayBeLostTail(regression)
+                ? new ConsistencyResult(
+                    [
+                        new ConsistencyViolation(
+                            ViolationKind.RevisionRegression,
+                            $"the revision of the cluster decreased from {regression.RevisionBefore} to {regression.RevisionAfter}"),
+                    ],
+                    null)
+                : new ConsistencyResult([], regression);
+        }
+
+        if (!isDecided || _regressionDetector.IsUndecided)
+        {
+            return ConsistencyResult.None;
+        }
+
+        var result = new ConsistencyResult([.. _pendingViolations.Select(s => s.Violation)], null);
+        _pendingViolations.Clear();
+        _headerDetector.Dismiss();
+        return result;
+    }
+
+    // Members that lose the tail of their WAL in a crash elect a leader at a higher term. A restore restarts the term at 1 (etcd
+    // etcdutl/snapshot/v3_snapshot.go, saveWALAndSnap), so it reaches a higher term only in a cluster that has had few elections.
+    private static bool MayBeLostTail(SnapshotRestore regression) =>
+        regression.TermAfter > regression.TermBefore && regression.LostRevisions is { } lost && lost <= regression.RevisionBefore / 2;
+
     private void Reset(ClusterView view, ulong clusterId)
     {
         _clusterId = clusterId;
@@ -124,6 +185,8 @@ internal sealed class ConsistencyChecker
         _revisionOffsets.Clear();
         _pendingViolations.Clear();
         _regressionDetector.Reset(view);
+        _headerDetector.Reset();
+        _evaluationsWithoutStatus = 0;
     }
 
     private IEnumerable<ConsistencyViolation> FindDivergences(ClusterView view)
@@ -163,15 +226,11 @@ internal sealed class ConsistencyChecker
 
     /// <summary>
     /// Removes and returns the pending violations that are now confirmed, because a member was sampled afterward and the cluster was not
-    /// restored. If Status has never been available, they are confirmed immediately. If it was available before, the members may only be
-    /// down, as they all are during a snapshot restore, so confirmation waits for a limited time.
+    /// restored.
     /// </summary>
     private List<ConsistencyViolation> TakeConfirmedViolations(ClusterView view)
     {
-        _evaluationsWithoutStatus = view.Members.Count == 0 ? _evaluationsWithoutStatus + 1 : 0;
-        var isStatusUnavailable = view.Members.Count == 0
-            && (_regressionDetector.IsEmpty || _evaluationsWithoutStatus >= MaxEvaluationsWithoutStatus);
-        var confirmed = _pendingViolations.Where(s => isStatusUnavailable || view.Members.Any(m => m.SentAt >= s.DetectedAt)).ToList();
+        var confirmed = _pendingViolations.Where(s => view.Members.Any(m => m.SentAt >= s.DetectedAt)).ToList();
         confirmed.ForEach(s => _pendingViolations.Remove(s));
         return [.. confirmed.Select(s => s.Violation)];
     }

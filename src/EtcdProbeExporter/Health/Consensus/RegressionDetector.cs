@@ -23,7 +23,7 @@ internal sealed class RegressionDetector
     /// If the revision grows by this much more than the applied index, a restore bumped it. The usual bump is one billion (etcdutl snapshot
     /// restore).
     /// </summary>
-    private const long RevisionBumpThreshold = 1_000_000;
+    public const long RevisionBumpThreshold = 1_000_000;
 
     private readonly Dictionary<ulong, StatusSample> _baselines = [];
     private readonly Dictionary<ulong, StatusSample> _regressed = [];
