@@ -42,13 +42,13 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
             var later = await exporter.EventuallyAsync(
                 s => s.Failures(member, "get", "timeout") >= stalled.Failures(member, "get", "timeout") + 4, "more reads time out", 40);
             (later.State(member), later.Success(member, "get_local")).Should().Be(("write_stalled", 1), exporter.Log);
-
-            await member.FreezeAsync();
-            await exporter.EventuallyAsync(s => s.State(member) == "unresponsive", "the frozen member is unresponsive", 40);
-            await member.ThawAsync();
         }
 
-        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed again", 40);
+        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the stall", 40);
+        await member.FreezeAsync();
+        await exporter.EventuallyAsync(s => s.State(member) == "unresponsive", "the frozen member is unresponsive", 40);
+        await member.ThawAsync();
+        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the member resumes", 40);
     }
 
     public void Dispose() => _authority.Dispose();
