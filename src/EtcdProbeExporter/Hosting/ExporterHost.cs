@@ -24,8 +24,8 @@ internal static partial class ExporterHost
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var configuration = loaded.Configuration;
-        using var loggerFactory =
-            LoggerFactory.Create(new LineLoggerProvider(environment.Error, configuration.Log, environment.Time).AddTo);
+        await using var logOutput = new QueuedLogWriter(environment.Error);
+        using var loggerFactory = LoggerFactory.Create(new LineLoggerProvider(logOutput, configuration.Log, environment.Time).AddTo);
         var configLogger = loggerFactory.CreateLogger(LogCategories.Configuration);
         foreach (var warning in loaded.Warnings)
         {
@@ -44,7 +44,7 @@ internal static partial class ExporterHost
         await using var app = builder.Build();
         try
         {
-            app.UseIncidents().UseDiskProbe().UseProbing().UseWeb();
+            app.UseLogMetrics(logOutput).UseIncidents().UseDiskProbe().UseProbing().UseWeb();
         }
         catch (StartupException e)
         {

@@ -7,7 +7,8 @@ namespace EtcdProbeExporter.Hosting;
 /// <summary>Combines the metrics that the features add to those of the core.</summary>
 internal static class FeatureMetrics
 {
-    public static IReadOnlyList<MetricDefinition> Definitions { get; } = [.. IncidentMetrics.Definitions, .. DiagnosisMetrics.Definitions];
+    public static IReadOnlyList<MetricDefinition> Definitions { get; } =
+        [.. LogMetrics.Queue.Definitions, .. IncidentMetrics.Definitions, .. DiagnosisMetrics.Definitions];
 
     /// <summary>Updates the core and feature metrics together, so that a scrape never mixes two evaluations.</summary>
     public static void Publish(ClusterInstruments instruments, ClusterReport report) => instruments.Update(report.State, series =>

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Cli;
+using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
@@ -13,6 +14,12 @@ namespace EtcdProbeExporter.Hosting;
 /// </summary>
 internal static class FeatureStartup
 {
+    public static WebApplication UseLogMetrics(this WebApplication app, QueuedLogWriter logOutput)
+    {
+        app.Services.GetRequiredService<MetricsCollector>().Observe(LogMetrics.Queue, logOutput);
+        return app;
+    }
+
     public static WebApplication UseIncidents(this WebApplication app)
     {
         var history = app.Services.GetRequiredService<HistoryStore>();

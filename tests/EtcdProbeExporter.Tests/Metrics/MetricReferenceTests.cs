@@ -93,6 +93,7 @@ public sealed class MetricReferenceTests
         "etcd_probe_backup_usual_size_bytes gauge etcd_cluster,pattern",
         "etcd_probe_exporter_client_certificate_not_before_timestamp_seconds gauge etcd_cluster",
         "etcd_probe_exporter_internal_errors_total counter where",
+        "etcd_probe_exporter_log_lines_dropped_total counter ",
         "etcd_probe_exporter_cpu_throttled_seconds_total counter ",
         "etcd_probe_exporter_journal_pending_lines gauge ",
         "etcd_probe_exporter_load_ratio gauge ",
