@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 
@@ -39,4 +40,13 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
     /// </summary>
     public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(Diagnosis, EvaluationDelta.Empty).Incident is { } incident
         ? IncidentHeadline.Format(incident, isStartKnown: false) : null;
+
+    /// <summary>Creates a report whose only finding is an internal error, so that the cluster does not appear healthy.</summary>
+    /// <param name="action">What the exporter failed to do with the cluster, such as "diagnose".</param>
+    public static ClusterReport ForInternalError(ClusterState state, string action)
+    {
+        var summary = $"the exporter failed to {action} this cluster because of an internal error; see its log output";
+        var finding = new Finding(Severity.Warning, Endpoint: null, summary, AlertCatalog.ProbeInternalError.Name) { Cluster = state.Name };
+        return new ClusterReport(new Diagnosis(state, [finding], FirstStep: null));
+    }
 }

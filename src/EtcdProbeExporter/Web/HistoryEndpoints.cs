@@ -10,11 +10,14 @@ namespace EtcdProbeExporter.Web;
 /// <c>?since=</c>.
 /// </summary>
 /// <param name="exporter">The source of the current cluster states.</param>
-internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exporter)
+internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exporter, RenderGuard guard)
 {
     public Task HandleIncidentsAsync(HttpContext context) =>
-        SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
-        new IncidentsDocument { Incidents = history.GetIncidents(cluster, since) }, HistoryJson.Indented.IncidentsDocument));
+        SendFilteredAsync(context, (cluster, since) => guard.RenderIncidents(
+            "/api/v1/incidents",
+            history.GetIncidents(cluster, since),
+            incidents => JsonSerializer.SerializeToUtf8Bytes(
+                new IncidentsDocument { Incidents = incidents }, HistoryJson.Indented.IncidentsDocument)));
 
     public Task HandleEventsAsync(HttpContext context) =>
         SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(

@@ -21,6 +21,7 @@ internal sealed class Routes(
 
     private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath);
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
+    private readonly RenderGuard _guard = new(errors);
 
     /// <summary>Registers the services that <see cref="Map"/> requires.</summary>
     public static void AddServices(IServiceCollection services)
@@ -47,7 +48,7 @@ internal sealed class Routes(
         metrics.Map(app, web.TelemetryPath);
         MapRead("/", HandleStatusPageAsync);
         MapRead("/api/v1/status", HandleStatusAsync);
-        var historyEndpoints = new HistoryEndpoints(history, exporter);
+        var historyEndpoints = new HistoryEndpoints(history, exporter, _guard);
         MapRead("/api/v1/incidents", historyEndpoints.HandleIncidentsAsync);
         MapRead("/api/v1/events", historyEndpoints.HandleEventsAsync);
         MapRead("/api/v1/health", historyEndpoints.HandleHealthAsync);
@@ -94,13 +95,16 @@ internal sealed class Routes(
         context.Response.ContentType = HttpResponseExtensions.Json;
         var address = GetScrapeAddress(context.Request) is { } at
             && Uri.TryCreate($"{at.Scheme}://{at.Authority}{at.PathPrefix}", UriKind.Absolute, out var url) ? url : null;
-        return new StatusDocument(exporter.GetClusterReports(), report => OpenIncidentDocument.FromIncident(report.Incident), address)
-            .WriteAsync(context.Response.Body, context.RequestAborted);
+        var document = _guard.RenderReports("/api/v1/status", exporter.GetClusterReports(), reports =>
+            new StatusDocument(reports, report => OpenIncidentDocument.FromIncident(report.Incident), address).EnsureSerializable());
+        return document.WriteAsync(context.Response.Body, context.RequestAborted);
     }
 
     private Task HandleStatusPageAsync(HttpContext context)
     {
-        var page = _page.Render(exporter.GetClusterReports(), context.Request.GetQueryValue("cluster"), exporter.Configuration);
+        var cluster = context.Request.GetQueryValue("cluster");
+        var configuration = exporter.Configuration;
+        var page = _guard.RenderReports("/", exporter.GetClusterReports(), reports => _page.Render(reports, cluster, configuration));
         if (page is null)
         {
             return HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n");
@@ -126,8 +130,9 @@ internal sealed class Routes(
             address = new ScrapeAddress("http", "", "");
         }
 
-        return HttpResponseExtensions.SendAsync(
-            context, StatusCodes.Status200OK, HttpResponseExtensions.Json, ServiceDiscovery.Serialize(exporter, address, direct));
+        var targets = _guard.RenderReports(
+            "/sd/etcd", exporter.GetClusterReports(), reports => ServiceDiscovery.Serialize(exporter, address, direct, reports));
+        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, targets);
     }
 
     // Unless an external URL is configured, assume that the client will scrape the same address that it used for this request. Kestrel

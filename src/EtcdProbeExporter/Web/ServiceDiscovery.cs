@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -16,15 +17,18 @@ namespace EtcdProbeExporter.Web;
 /// </summary>
 internal static class ServiceDiscovery
 {
-    public static byte[] Serialize(IExporterStatus exporter, ScrapeAddress address, bool direct) => JsonSerializer.SerializeToUtf8Bytes(
-        [
-            .. from state in exporter.GetClusterReports().Select(report => report.State)
-               let cluster = exporter.FindClusterContext(state.Name)?.Configuration
-               where cluster is not null
-               from endpoint in GetMemberEndpoints(state)
-               select CreateTarget(cluster, endpoint.Address, DisplayFormat.GetMemberName(endpoint, state.View), address, direct),
-        ],
-        ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
+    /// <param name="reports">The clusters to include, or null for all.</param>
+    public static byte[] Serialize(
+        IExporterStatus exporter, ScrapeAddress address, bool direct, IReadOnlyList<ClusterReport>? reports = null) =>
+        JsonSerializer.SerializeToUtf8Bytes(
+            [
+                .. from state in (reports ?? exporter.GetClusterReports()).Select(report => report.State)
+                   let cluster = exporter.FindClusterContext(state.Name)?.Configuration
+                   where cluster is not null
+                   from endpoint in GetMemberEndpoints(state)
+                   select CreateTarget(cluster, endpoint.Address, DisplayFormat.GetMemberName(endpoint, state.View), address, direct),
+            ],
+            ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
 
     /// <summary>Returns one endpoint per member, so that no member is scraped twice. Members of other clusters are excluded.</summary>
     private static IEnumerable<EndpointSnapshot> GetMemberEndpoints(ClusterState state)

@@ -18,6 +18,12 @@ internal sealed class FakeExporter : IExporterStatus
     /// <summary>The exception to throw when the cluster reports are requested, or null to succeed.</summary>
     public Exception? ExceptionToThrow { get; set; }
 
+    /// <summary>The reports of additional clusters.</summary>
+    public List<ClusterReport> OtherReports { get; } = [];
+
+    /// <summary>The configurations of additional clusters.</summary>
+    public List<ClusterConfiguration> OtherClusters { get; } = [];
+
     public int ReloadCount { get; private set; }
 
     public string Version => "1.2.3";
@@ -27,7 +33,7 @@ internal sealed class FakeExporter : IExporterStatus
     public bool IsReady => true;
 
     public IReadOnlyList<ClusterReport> GetClusterReports() =>
-        ExceptionToThrow is null ? [TestClusters.CreateReport(State)] : throw ExceptionToThrow;
+        ExceptionToThrow is null ? [TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;
 
     /// <summary>Creates a fake exporter that probes the cluster's only endpoint.</summary>
     public static FakeExporter ForCluster(ClusterConfiguration cluster)
@@ -37,7 +43,7 @@ internal sealed class FakeExporter : IExporterStatus
     }
 
     public ClusterContext? FindClusterContext(string cluster) =>
-        cluster == Cluster.Name ? TestDependencies.CreateClusterContext(Cluster) : null;
+        OtherClusters.Prepend(Cluster).Where(c => c.Name == cluster).Select(c => TestDependencies.CreateClusterContext(c)).FirstOrDefault();
 
     public Task<IReadOnlyList<string>> ReloadAsync()
     {

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Tests.Common;
@@ -267,6 +268,26 @@ public sealed class RoutesTests : IAsyncDisposable
         healthy.StatusCode.Should().Be(HttpStatusCode.OK);
         _errors.GetCount(ExporterComponent.Page).Should().Be(2);
         _log.Lines.Should().ContainMatch("*where=page what=/ err=\"InvalidOperationException*");
+    }
+
+    [Theory]
+    [InlineData("/", true)]
+    [InlineData("/api/v1/status", true)]
+    [InlineData("/sd/etcd", false)]
+    public async Task Cluster_that_cannot_be_rendered_does_not_affect_other_clusters(string path, bool showsError)
+    {
+        var state = _exporter.State;
+        var broken = state with { Probes = state.Probes with { Name = "broken" }, View = null! };
+        _exporter.OtherReports.Add(new ClusterReport(new Diagnosis(broken, [], null)));
+        _exporter.OtherClusters.Add(_exporter.Cluster with { Name = "broken" });
+
+        using var response = await SendAsync("GET", path);
+
+        response.StatusCode.Should().Be(HttpStatusCode.OK);
+        var body = await response.Content.ReadAsStringAsync();
+        body.Should().Contain("m2:2379");
+        body.Contains("EtcdProbeInternalError", StringComparison.Ordinal).Should().Be(showsError);
+        _errors.GetCount(ExporterComponent.Page).Should().Be(1);
     }
 
     private Routes CreateRoutes() => new(

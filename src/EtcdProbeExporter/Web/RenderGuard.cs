@@ -1,0 +1,61 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+
+namespace EtcdProbeExporter.Web;
+
+/// <summary>
+/// Keeps a bug in rendering one cluster from failing a response that covers all clusters. If rendering throws, each item is rendered alone
+/// to find the ones that fail, and the response is rendered again without their content.
+/// </summary>
+internal sealed class RenderGuard(InternalErrorReporter errors)
+{
+    /// <summary>Renders the reports. A report that cannot be rendered is replaced with one that shows only the internal error.</summary>
+    public T RenderReports<T>(string route, IReadOnlyList<ClusterReport> reports, Func<IReadOnlyList<ClusterReport>, T> render) =>
+        Render(route, reports, render, report => report.Name, CreatePlaceholder);
+
+    /// <summary>Renders the incidents. An incident that cannot be rendered is omitted.</summary>
+    public T RenderIncidents<T>(string route, IReadOnlyList<Incident> incidents, Func<IReadOnlyList<Incident>, T> render) =>
+        Render(route, incidents, render, incident => incident.Cluster, _ => null);
+
+    private T Render<TItem, T>(
+        string route,
+        IReadOnlyList<TItem> items,
+        Func<IReadOnlyList<TItem>, T> render,
+        Func<TItem, string> getCluster,
+        Func<TItem, TItem?> replace)
+        where TItem : class
+    {
+        try
+        {
+            return render(items);
+        }
+        catch (Exception e)
+        {
+            var failed = items.Where(item => !CanRender(item)).ToHashSet<TItem>(ReferenceEqualityComparer.Instance);
+            var result = render([.. items.Select(item => failed.Contains(item) ? replace(item) : item).OfType<TItem>()]);
+            errors.Report(ExporterComponent.Page, $"{route}, cluster {string.Join(", ", failed.Select(getCluster).Distinct())}", e);
+            return result;
+        }
+
+        bool CanRender(TItem item)
+        {
+            try
+            {
+                render([item]);
+                return true;
+            }
+            catch (Exception)
+            {
+                return false; // The exception of the first attempt is reported.
+            }
+        }
+    }
+
+    /// <summary>Evaluates an empty snapshot, because any part of the original state may be what cannot be rendered.</summary>
+    private static ClusterReport CreatePlaceholder(ClusterReport report)
+    {
+        var empty = report.State.Probes with { Endpoints = [], Operations = [], ClusterId = null, IsWritable = null };
+        return ClusterReport.ForInternalError(new ClusterEvaluator(TimeSpan.Zero).Evaluate(empty, empty.TakenAt), "display");
+    }
+}
