@@ -69,10 +69,22 @@ public sealed class AlarmTests
             .OnlyContain(s => s.Labels["alarm"] == "CORRUPT" && s.Labels["alarm_member_id"] == id);
         etcd.Members.Should().OnlyContain(m => during.Success(m, "get_local") == 1);
 
+        // Without hash_check_interval, the alarm causes one scan. With it, the next scan would start 15 seconds later.
+        var compared = await exporter.EventuallyAsync(
+            s => s.Text.Samples("etcd_probe_cluster_cause_info").Any(c => c.Has(("cause", "data_agree"))), "the hashes match", 40);
+        await exporter.EventuallyAsync(s => CountReads(s) >= CountReads(compared) + 18, "18 more probe intervals", 60);
+        using var http = new HttpClient();
+        (await http.GetStringAsync(new Uri($"http://{etcd.Members[0].Endpoint}/metrics"))).Split('\n')
+            .Should().ContainSingle(line => line.StartsWith("grpc_server_started_total{grpc_method=\"HashKV\"", StringComparison.Ordinal))
+            .Which.Should().EndWith(" 1");
+
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
         (after.SplitBrain, after.Violations).Should().Be(("none", 0));
+
+        double? CountReads(Scrape scrape) =>
+            scrape.Text.Value("etcd_probe_attempts_total", ("operation", "get_local"), ("etcd_endpoint", etcd.Members[0].Endpoint));
     }
 
     /// <summary>Raises an alarm through the JSON gateway, because etcdctl can only list and disarm alarms.</summary>

@@ -58,22 +58,22 @@ internal sealed partial class ClusterManager(
     public async Task ApplyPreparedAsync()
     {
         var previous = _clusters;
-
-        // Stop the old clusters first. A changed cluster reuses the same series, and a series can have only one owner.
-        foreach (var removed in previous.Where(c => !_prepared.Contains(c.Context)))
+        var updated = CreateClusters(previous);
+        foreach (var cluster in updated)
         {
-            await removed.StopAsync();
+            if (previous.Contains(cluster))
+            {
+                cluster.Context.Credentials.Refresh(); // A reload picks up renewed credential files immediately.
+            }
+            else
+            {
+                cluster.Start();
+            }
         }
 
-        var updated = new List<MonitoredCluster>();
-        foreach (var context in _prepared)
-        {
-            var existing = previous.Find(c => c.Context == context);
-            existing?.Context.Credentials.Refresh(); // A reload picks up renewed credential files immediately.
-            updated.Add(existing ?? StartCluster(context));
-        }
-
+        // A changed cluster is stopped by its successor, once the successor has probe results.
         _clusters = updated;
+        await Task.WhenAll(previous.Where(old => !updated.Exists(c => c.Context.Name == old.Context.Name)).Select(old => old.StopAsync()));
         history.RetainClusters([.. updated.Select(c => c.Context.Name)]);
         metrics.RecordLoadRatio(ProbeLoadEstimator.GetLoadRatio(Configurations, environment.ProcessorCount));
         if (ProbeLoadEstimator.GetOverloadWarning(Configurations, environment.ProcessorCount) is { } warning)
@@ -84,11 +84,30 @@ internal sealed partial class ClusterManager(
 
     public Task StopAsync() => Task.WhenAll(_clusters.Select(cluster => cluster.StopAsync()));
 
-    private MonitoredCluster StartCluster(ClusterContext context)
+    /// <summary>Returns an instance for each prepared cluster. If one cannot be created, the running clusters are not affected.</summary>
+    private List<MonitoredCluster> CreateClusters(List<MonitoredCluster> running)
     {
-        var cluster = new MonitoredCluster(context, metrics, history);
-        cluster.Start();
-        return cluster;
+        var clusters = new List<MonitoredCluster>();
+        try
+        {
+            foreach (var context in _prepared)
+            {
+                var existing = running.Find(c => c.Context.Name == context.Name);
+                var isUnchanged = ReferenceEquals(existing?.Context, context);
+                clusters.Add(isUnchanged ? existing! : new MonitoredCluster(context, metrics, history, existing));
+            }
+
+            return clusters;
+        }
+        catch
+        {
+            foreach (var created in clusters.Except(running))
+            {
+                created.Dispose();
+            }
+
+            throw;
+        }
     }
 
     private static partial class Log

@@ -1,4 +1,5 @@
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
@@ -12,23 +13,46 @@ namespace EtcdProbeExporter.Hosting;
 /// Ties a <see cref="ClusterMonitor"/> to the cluster's history and metrics. Probe events and evaluated states are forwarded to both. The
 /// cluster's series are exported until this object is disposed.
 /// </summary>
+/// <remarks>
+/// When a reload changes a cluster, the new instance starts on standby. Its predecessor keeps probing and publishing until the new instance
+/// has completed a probe round, so that the series have neither a gap nor stale values.
+/// </remarks>
 internal sealed class MonitoredCluster : IDisposable
 {
-    private readonly ClusterHistory _history;
+    /// <summary>Limits how long the previous configuration stays in use if the new probe interval is very long.</summary>
+    private static readonly TimeSpan MaxStandbyDuration = TimeSpan.FromMinutes(2);
+
+    private readonly HistoryStore _historyStore;
     private readonly ClusterInstruments _instruments;
     private readonly CancellationTokenSource _stop = new();
+    private readonly Lock _lock = new(); // A successor takes its own lock before its predecessor's.
+    private readonly long _createdAt;
+    private readonly bool _wasPredecessorReady;
     private Task _monitorTask = Task.CompletedTask;
+    private Task _predecessorStopTask = Task.CompletedTask;
+    private Task? _stopTask;
+    private bool _isRetired; // Whether this instance has stopped publishing.
+    private ClusterState? _initialState; // The state before the first probe, in which everything is unknown.
+    private volatile MonitoredCluster? _predecessor; // Null unless this instance is on standby.
+    private volatile ClusterHistory? _history; // Null while this instance is on standby.
     private volatile ClusterReport? _latest;
 
-    public MonitoredCluster(ClusterContext context, MetricsCollector metrics, HistoryStore history)
+    /// <param name="predecessor">The instance that monitors this cluster with the previous configuration, if any.</param>
+    public MonitoredCluster(ClusterContext context, MetricsCollector metrics, HistoryStore history, MonitoredCluster? predecessor = null)
     {
         Context = context;
-        _history = history.StartCluster(context.Configuration);
-        _instruments = new ClusterInstruments(metrics, context.Configuration);
+        _historyStore = history;
+        _predecessor = predecessor;
+        _createdAt = context.Time.GetTimestamp();
+        _wasPredecessorReady = predecessor?.IsReady == true;
+        _instruments = new ClusterInstruments(metrics, context.Configuration, isStandby: predecessor is not null);
         try
         {
-            Monitor = new ClusterMonitor(
-                context, OnEvaluated, (ProbeObserver)_history.OnProbeEvent + _instruments.OnProbeEvent, IsSlowDiskSuspected);
+            Monitor = new ClusterMonitor(context, OnEvaluated, OnProbeEvent, IsSlowDiskSuspected, OnEvaluationFailed);
+            if (predecessor is not null)
+            {
+                Monitor.ContinueFrom(predecessor.Monitor);
+            }
         }
         catch
         {
@@ -41,17 +65,26 @@ internal sealed class MonitoredCluster : IDisposable
 
     public ClusterMonitor Monitor { get; }
 
-    /// <summary>The latest report. Throws if the latest state could not be diagnosed, so that callers never get a stale report.</summary>
-    public ClusterReport Latest =>
-        _latest ?? throw new InvalidOperationException($"the latest evaluation of cluster {Context.Name} failed");
+    /// <summary>Whether the cluster has been probed, with this configuration or an earlier one.</summary>
+    public bool IsReady => _wasPredecessorReady || Monitor.IsFirstRoundComplete;
 
-    public void Start() => _monitorTask = Monitor.RunAsync(_stop.Token);
+    /// <summary>The latest report. After an internal error, it reports that error instead of earlier results.</summary>
+    public ClusterReport Latest => _predecessor?.Latest ?? _latest!;
 
-    public async Task StopAsync()
+    public void Start()
     {
-        await _stop.CancelAsync();
-        await _monitorTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The monitor ends only by cancellation.
-        Dispose();
+        _predecessor?.CancelIfOnStandby();
+        _monitorTask = Monitor.RunAsync(_stop.Token);
+    }
+
+    /// <summary>Stops and disposes this instance and its predecessors.</summary>
+    public Task StopAsync()
+    {
+        lock (_lock)
+        {
+            _isRetired = true;
+            return _stopTask ??= Task.WhenAll(_predecessor?.StopAsync() ?? _predecessorStopTask, StopMonitorAsync());
+        }
     }
 
     public void Dispose()
@@ -61,18 +94,102 @@ internal sealed class MonitoredCluster : IDisposable
         _stop.Dispose();
     }
 
-    /// <summary>Diagnoses and records a state. The core metrics are updated even if that throws.</summary>
+    private async Task StopMonitorAsync()
+    {
+        await _stop.CancelAsync();
+        await _monitorTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The monitor ends only by cancellation.
+        Dispose();
+    }
+
+    /// <summary>Stops the probes of an instance that is replaced on standby, so that rapid reloads do not multiply the load.</summary>
+    private void CancelIfOnStandby()
+    {
+        lock (_lock)
+        {
+            if (_predecessor is not null)
+            {
+                _isRetired = true;
+                _stop.Cancel();
+            }
+        }
+    }
+
+    private void Retire()
+    {
+        lock (_lock)
+        {
+            _isRetired = true;
+            _predecessor?.Retire();
+        }
+    }
+
+    private void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
+    {
+        _history?.OnProbeEvent(endpoint, probeEvent);
+        _instruments.OnProbeEvent(endpoint, probeEvent);
+    }
+
     private void OnEvaluated(ClusterState state)
     {
-        ClusterReport? report = null;
+        _initialState ??= state;
+        if (_predecessor is null || state.Probes.IsFirstRoundComplete || Context.Time.GetElapsedTime(_createdAt) >= MaxStandbyDuration)
+        {
+            Publish(() => Diagnose(state));
+        }
+    }
+
+    private void OnEvaluationFailed()
+    {
+        if (_initialState is not { } unknown)
+        {
+            return; // The constructor is failing.
+        }
+
+        Publish(() =>
+        {
+            _instruments.ClearState();
+            return ClusterReport.ForInternalError(
+                unknown with { Probes = unknown.Probes with { TakenAtUtc = Monitor.Latest.TakenAt } }, "evaluate");
+        });
+    }
+
+    /// <summary>Publishes the result of an evaluation, and takes over from the predecessor if there is one.</summary>
+    /// <param name="update">Updates the metrics and returns the report.</param>
+    private void Publish(Func<ClusterReport> update)
+    {
+        lock (_lock)
+        {
+            if (_isRetired)
+            {
+                return;
+            }
+
+            _predecessor?.Retire();
+            _latest = update();
+            if (_predecessor is { } predecessor)
+            {
+                _instruments.Activate();
+                _predecessor = null;
+                _predecessorStopTask = predecessor.StopAsync();
+            }
+        }
+    }
+
+    /// <summary>Diagnoses and records a state. The core metrics are updated even if that fails.</summary>
+    private ClusterReport Diagnose(ClusterState state)
+    {
         try
         {
-            report = _history.Update(state);
+            var history = _history ??= _historyStore.StartCluster(Context.Configuration);
+            var report = history.Update(state);
+            FeatureMetrics.Publish(_instruments, report);
+            return report;
         }
-        finally
+        catch (Exception e)
         {
-            FeatureMetrics.Publish(_instruments, report ?? new ClusterReport(new Diagnosis(state, Findings: [], FirstStep: null)));
-            _latest = report;
+            Context.CreateErrorBoundary(ExporterComponent.History, "diagnosis").Report(e);
+            _instruments.Update(state);
+            return ClusterReport.ForInternalError(state, "diagnose");
         }
     }
 

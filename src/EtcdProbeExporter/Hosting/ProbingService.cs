@@ -25,7 +25,7 @@ internal sealed class ProbingService(
 
     public string Configuration => EffectiveConfiguration.Format(loaded.Configuration with { Clusters = manager.Configurations });
 
-    public bool IsReady => manager.Clusters.All(cluster => cluster.Monitor.IsFirstRoundComplete);
+    public bool IsReady => manager.Clusters.All(cluster => cluster.IsReady);
 
     public IReadOnlyList<ClusterReport> GetClusterReports() => [.. manager.Clusters.Select(cluster => cluster.Latest)];
 

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -7,7 +8,7 @@ namespace EtcdProbeExporter.Metrics;
 /// <summary>
 /// Owns the series of one cluster and its endpoints, and updates them from probe events and cluster states. The cluster's series exist
 /// until this instance is disposed, and an endpoint's series exist while it is probed. Reporting an event or a state is thread-safe and
-/// never waits for a scrape.
+/// never waits for a scrape. If an update throws, the error is counted and the affected series are removed until an update succeeds.
 /// </summary>
 internal sealed class ClusterInstruments : IDisposable
 {
@@ -19,21 +20,35 @@ internal sealed class ClusterInstruments : IDisposable
     private SeriesSet<ClusterState>? _stateSeries;
     private ClusterState? _pendingState; // The latest state, if it has not been applied to the series yet.
     private Action<FeatureSeries>? _pendingFeatureUpdate;
-    private Exception? _updateError;
+    private List<Action>? _deferredUpdates = []; // Null once this instance is active or disposed.
 
-    public ClusterInstruments(MetricsCollector metrics, ClusterConfiguration cluster)
+    /// <param name="isStandby">True to defer all updates and leave the series to their current owner until <see cref="Activate"/>.</param>
+    public ClusterInstruments(MetricsCollector metrics, ClusterConfiguration cluster, bool isStandby = false)
     {
         _metrics = metrics;
         _cluster = cluster;
         _featureSeries = new FeatureSeries(metrics.Registry, cluster.Name, _endpoints.ContainsKey);
-        metrics.Registry.Updates.Post(() =>
+        if (!isStandby)
         {
-            metrics.Add(cluster.Name, this);
-            _probeSeries = new(metrics.ClusterProbeFamilies, cluster.Name);
-            _stateSeries = new(metrics.ClusterStateFamilies, cluster.Name);
-            RunGuarded(() => _probeSeries.Record(new ProbeEvent.ProbingStarted(FailoverProber.GetOperations(cluster.Probe))));
-        });
+            Activate();
+        }
     }
+
+    /// <summary>Replaces the series of the previous owner and applies the deferred updates. No scrape runs in between.</summary>
+    public void Activate() => _metrics.Registry.Updates.Post(() =>
+    {
+        if (_deferredUpdates is not { } deferred)
+        {
+            return;
+        }
+
+        _deferredUpdates = null;
+        _metrics.Add(_cluster.Name, this);
+        _probeSeries = new(_metrics.ClusterProbeFamilies, _cluster.Name);
+        _stateSeries = new(_metrics.ClusterStateFamilies, _cluster.Name);
+        TryRun(() => _probeSeries.Record(new ProbeEvent.ProbingStarted(FailoverProber.GetOperations(_cluster.Probe))));
+        deferred.ForEach(update => TryRun(update));
+    });
 
     /// <inheritdoc cref="ProbeObserver"/>
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => PostUpdate(() =>
@@ -61,7 +76,9 @@ internal sealed class ClusterInstruments : IDisposable
     /// Records a new cluster state. A state that increments a counter is applied immediately. Otherwise, the gauges are not updated until
     /// the next scrape, because ten or more evaluations occur between scrapes.
     /// </summary>
-    /// <param name="updateFeatures">Updates the feature metrics for this state. It runs when the state is applied.</param>
+    /// <param name="updateFeatures">
+    /// Updates the feature metrics for this state. It runs when the state is applied. If it is null, the feature series are removed.
+    /// </param>
     public void Update(ClusterState state, Action<FeatureSeries>? updateFeatures = null) => PostUpdate(() =>
     {
         _pendingState = state;
@@ -72,25 +89,26 @@ internal sealed class ClusterInstruments : IDisposable
         }
     });
 
-    public void Dispose() => _metrics.Registry.Updates.Post(() => _metrics.Remove(_cluster.Name, this));
+    /// <summary>Removes the series that are derived from the cluster state, until the next state is reported.</summary>
+    public void ClearState() => PostUpdate(RemoveStateSeries);
+
+    public void Dispose() => _metrics.Registry.Updates.Post(() =>
+    {
+        _deferredUpdates = null;
+        _metrics.Remove(_cluster.Name, this);
+    });
 
     /// <inheritdoc cref="MetricsCollector.Refresh"/>
     public void Refresh()
     {
         if (_pendingState is { } state)
         {
-            RunGuarded(() => ApplyState(state));
+            ApplyState(state);
         }
 
-        if (_updateError is { } error)
+        if (!TryRun(RefreshEndpoints))
         {
-            _updateError = null; // If the error persists, the next state raises it again.
-            throw new InvalidOperationException($"failed to update the metrics of cluster {_cluster.Name}", error);
-        }
-
-        foreach (var endpoint in _endpoints.Values)
-        {
-            endpoint.Refresh();
+            RemoveStateSeries();
         }
     }
 
@@ -114,7 +132,19 @@ internal sealed class ClusterInstruments : IDisposable
 
     private void ApplyState(ClusterState state)
     {
-        _pendingState = null; // Cleared first, so that a state that fails partway is not counted twice.
+        _pendingState = null;
+        if (!TryRun(() => UpdateCoreSeries(state)))
+        {
+            RemoveStateSeries();
+        }
+        else if (_pendingFeatureUpdate is not { } updateFeatures || !TryRun(() => updateFeatures(_featureSeries)))
+        {
+            _featureSeries.RemoveAll();
+        }
+    }
+
+    private void UpdateCoreSeries(ClusterState state)
+    {
         _stateSeries!.Update(state);
         foreach (var endpoint in state.Endpoints)
         {
@@ -123,28 +153,48 @@ internal sealed class ClusterInstruments : IDisposable
                 instruments.Update(new EvaluatedEndpoint(state, endpoint));
             }
         }
+    }
 
-        _pendingFeatureUpdate?.Invoke(_featureSeries);
+    private void RefreshEndpoints()
+    {
+        foreach (var endpoint in _endpoints.Values)
+        {
+            endpoint.Refresh();
+        }
+    }
+
+    private void RemoveStateSeries()
+    {
+        _pendingState = null;
+        _stateSeries?.Remove();
+        _featureSeries.RemoveAll();
+        foreach (var endpoint in _endpoints.Values)
+        {
+            endpoint.RemoveStateSeries();
+        }
     }
 
     private void PostUpdate(Action update) => _metrics.Registry.Updates.Post(() =>
     {
+        _deferredUpdates?.Add(update);
         if (_probeSeries is not null)
         {
-            RunGuarded(update);
+            TryRun(update);
         }
     });
 
-    /// <summary>Runs an update and saves any exception, so that a bug fails the next scrape instead of the calling probe.</summary>
-    private void RunGuarded(Action update)
+    /// <summary>Runs an update and reports any exception, so that a bug fails neither the calling probe nor the scrape.</summary>
+    private bool TryRun(Action update)
     {
         try
         {
             update();
+            return true;
         }
         catch (Exception e)
         {
-            _updateError = e;
+            _metrics.Errors.Report(ExporterComponent.Scrape, $"metrics update, cluster {_cluster.Name}", e);
+            return false;
         }
     }
 
@@ -174,6 +224,12 @@ internal sealed class ClusterInstruments : IDisposable
         public void Remove()
         {
             Probes.Remove();
+            RemoveStateSeries();
+        }
+
+        public void RemoveStateSeries()
+        {
+            _latest = null;
             _stateSeries.Remove();
             _inFlightSeries.Remove();
         }

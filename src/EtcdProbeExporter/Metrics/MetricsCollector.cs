@@ -57,6 +57,8 @@ internal sealed class MetricsCollector
         .. ProcessMetrics.State.Definitions,
     ];
 
+    public InternalErrorReporter Errors => _state.Errors;
+
     public MetricRegistry Registry { get; }
 
     public MetricFamilySet<ProbeEvent> EndpointProbeFamilies { get; }
@@ -123,10 +125,7 @@ internal sealed class MetricsCollector
         }
     }
 
-    /// <summary>Updates the values that are read at scrape time.</summary>
-    /// <exception cref="InvalidOperationException">
-    /// Some metrics could not be updated. The scrape must fail, because a partial result would look complete.
-    /// </exception>
+    /// <summary>Updates the values that are read at scrape time. An error in one cluster affects only the series of that cluster.</summary>
     public void Refresh()
     {
         _exporter.Update(_state with { ThrottledDuration = _throttling.Sample() });

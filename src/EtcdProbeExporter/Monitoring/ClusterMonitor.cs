@@ -33,6 +33,7 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly ClusterContext _cluster;
     private readonly Action<ClusterState>? _onEvaluated;
     private readonly Func<bool>? _isSlowDiskSuspected;
+    private readonly Action? _onEvaluationFailed;
     private readonly TimeProvider _time;
     private readonly EvaluationTiming _timing;
     private readonly ClusterProber _prober;
@@ -46,7 +47,6 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly LoopGroup _loops;
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
-    private Instant? _lastHashCheckAt;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
 
@@ -55,13 +55,15 @@ internal sealed class ClusterMonitor : IDisposable
     /// <param name="isSlowDiskSuspected">
     /// Called after <paramref name="onEvaluated"/>. While it returns true, the monitor samples the members' WAL fsync durations.
     /// </param>
+    /// <param name="onEvaluationFailed">Called instead of <paramref name="onEvaluated"/> when an evaluation throws.</param>
     public ClusterMonitor(
         ClusterContext cluster, Action<ClusterState>? onEvaluated = null, ProbeObserver? observers = null,
-        Func<bool>? isSlowDiskSuspected = null)
+        Func<bool>? isSlowDiskSuspected = null, Action? onEvaluationFailed = null)
     {
         _cluster = cluster;
         _onEvaluated = onEvaluated;
         _isSlowDiskSuspected = isSlowDiskSuspected;
+        _onEvaluationFailed = onEvaluationFailed;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
         _pauseGate = new PauseGate(_time, cluster.Pauses);
@@ -76,6 +78,19 @@ internal sealed class ClusterMonitor : IDisposable
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
         _latest = Evaluate(); // A state must be available before the first probe completes.
+    }
+
+    /// <summary>
+    /// Prepares to replace the monitor of the cluster's previous configuration. Its discovered endpoints are kept, because the configured
+    /// ones may be down. Call this before <see cref="RunAsync"/>.
+    /// </summary>
+    public void ContinueFrom(ClusterMonitor previous)
+    {
+        _hashProbe.ShareScanLockWith(previous._hashProbe);
+        foreach (var address in _discovery?.SelectRetained(previous._prober.GetSnapshot().Endpoints) ?? [])
+        {
+            _prober.AddDiscovered(address);
+        }
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>
@@ -189,13 +204,9 @@ internal sealed class ClusterMonitor : IDisposable
                 _fsyncSampler.SampleAsync(voters, token));
         }
 
-        if ((state.HashComparison?.AllMatch == false || state.Endpoints.Any(e => e.NeedsHashes))
-            && (_lastHashCheckAt is not { } checkedAt || _time.Now() - checkedAt >= HashProbe.RecheckInterval))
+        if (_hashProbe.TryReserveComparison(state))
         {
-            _lastHashCheckAt = _time.Now();
-            _loops.AddOnce(
-                _cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"),
-                token => _hashProbe.RefreshAsync(state.View.MinRevision, token));
+            _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"), _hashProbe.RefreshAsync);
         }
 
         await _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
@@ -222,7 +233,30 @@ internal sealed class ClusterMonitor : IDisposable
     private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
         _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
 
+    /// <summary>Evaluates the latest probe results, publishes the state and then logs what changed.</summary>
     private ClusterState Evaluate()
+    {
+        ClusterState state;
+        try
+        {
+            state = CreateState();
+        }
+        catch
+        {
+            _isFirstRoundComplete = true; // One broken cluster must not keep the exporter from becoming ready.
+            _onEvaluationFailed?.Invoke();
+            throw;
+        }
+
+        // An exception in the subscriber or the logger must not stop the evaluations.
+        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _onEvaluated?.Invoke(state));
+        _latest = state;
+        _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
+        _cluster.CreateErrorBoundary(ExporterComponent.Round, "state logging").Run(() => _stateLogger.Write(state));
+        return state;
+    }
+
+    private ClusterState CreateState()
     {
         var state = _evaluator.Evaluate(_storageSampler.AttachSamples(_prober.GetSnapshot()), _time.Now()) with
         {
@@ -230,17 +264,10 @@ internal sealed class ClusterMonitor : IDisposable
             CredentialErrors = _cluster.Credentials.Errors,
             ThrottledRatio = _cluster.Pauses.Throttling.GetThrottledFraction(),
             Backups = _backupProbe.States,
-            HashComparison = _hashProbe.Latest,
             PeerTraffic = _peerSampler.Latest,
             HealthyFsyncs = _fsyncSampler.Latest,
         };
-        _stateLogger.Write(state);
-
-        // An exception in the subscriber must not stop the evaluations.
-        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _onEvaluated?.Invoke(state));
-        _latest = state;
-        _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
-        return state;
+        return state with { HashComparison = _hashProbe.Update(state) };
     }
 
     /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>

@@ -1,5 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
@@ -9,10 +11,15 @@ namespace EtcdProbeExporter.Monitoring;
 /// Compares the data hashes of all members. A mismatch is reported only if a second comparison confirms it, because a single comparison can
 /// coincide with a compaction or with a member that is catching up.
 /// </summary>
+/// <remarks>
+/// HashKV scans the whole keyspace, so comparisons never overlap. Each CORRUPT alarm causes one comparison. Comparisons are repeated only
+/// if <c>probe.hash_check_interval</c> is set.
+/// </remarks>
 /// <param name="getRevision">
 /// Returns a revision that every member has reached, because a future revision cannot be hashed. It returns null if none is known.
 /// </param>
 /// <param name="onViolation">Receives each confirmed mismatch.</param>
+[SuppressMessage("Design", "CA1001", Justification = "SemaphoreSlim needs no disposal unless its AvailableWaitHandle is used.")]
 internal sealed class HashProbe(
     ClusterContext cluster, ClusterProber prober, Func<long?> getRevision, Action<ConsistencyViolation> onViolation)
 {
@@ -22,13 +29,53 @@ internal sealed class HashProbe(
     private static readonly TimeSpan HashTimeout = TimeSpan.FromMinutes(1); // HashKV scans every key.
 
     /// <summary>
-    /// The comparison interval while the data is known or reported to differ. It is short so that an operator can quickly see whether a
-    /// repair worked.
+    /// The pause between comparisons while the data is known or reported to differ, if periodic comparisons are enabled. It is short so
+    /// that an operator can quickly see whether a repair worked.
     /// </summary>
     public static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(15);
 
-    /// <summary>The result of the latest comparison, or null if none has run or there were too few comparable hashes.</summary>
-    public HashComparisonResult? Latest { get; private set; }
+    private SemaphoreSlim _scanLock = new(1, 1);
+    private volatile Comparison? _latest;
+    private volatile int _alarmEpoch; // Incremented when a CORRUPT alarm is raised or cleared.
+    private volatile bool _isRefreshPending;
+    private int _reservedEpoch;
+    private bool _isAlarmActive;
+    private long _lastScanEndedAt; // A timestamp.
+
+    private bool IsPeriodic => cluster.Probe.HashCheckInterval > TimeSpan.Zero;
+
+    /// <summary>Keeps the scans of two probes from overlapping while both run during a reload. Call this before any comparison.</summary>
+    public void ShareScanLockWith(HashProbe other) => _scanLock = other._scanLock;
+
+    /// <summary>
+    /// Tracks the CORRUPT alarm, and returns the latest comparison if it still describes the cluster. Call this once per evaluation.
+    /// </summary>
+    public HashComparisonResult? Update(ClusterState state)
+    {
+        // The alarm counts as cleared only when a member is healthy again. Unreachable members may still have it.
+        var isAlarmActive = state.Endpoints.Any(e => e.NeedsHashes) || (_isAlarmActive && !state.Endpoints.Any(e => e.IsHealthy));
+        if (isAlarmActive != _isAlarmActive)
+        {
+            _isAlarmActive = isAlarmActive;
+            _alarmEpoch++;
+        }
+
+        return _latest is { } latest && IsCurrent(latest, state) ? latest.Result : null;
+    }
+
+    /// <summary>Returns whether a comparison is due outside the schedule. If so, the caller must run <see cref="RefreshAsync"/>.</summary>
+    public bool TryReserveComparison(ClusterState state)
+    {
+        var isNewAlarm = _isAlarmActive && _reservedEpoch != _alarmEpoch;
+        if (_isRefreshPending || state.View.MinRevision is null || !(isNewAlarm || IsRecheckDue(state)))
+        {
+            return false;
+        }
+
+        _reservedEpoch = _alarmEpoch;
+        _isRefreshPending = true;
+        return true;
+    }
 
     /// <summary>Adds the periodic comparison, if one is configured.</summary>
     /// <param name="phase">The point in the interval at which comparisons start, from 0 to 1.</param>
@@ -45,11 +92,11 @@ internal sealed class HashProbe(
     /// <returns>The number of members that returned a hash in the last comparison.</returns>
     public async Task<int> CompareAsync(CancellationToken cancellationToken)
     {
-        var result = await CompareOnceAsync(getRevision(), cancellationToken);
+        var result = await CompareOnceAsync(cancellationToken);
         if (result.Violation is not null)
         {
             await Task.Delay(ConfirmationDelay, cluster.Time, cancellationToken);
-            result = await CompareOnceAsync(getRevision(), cancellationToken);
+            result = await CompareOnceAsync(cancellationToken);
         }
 
         if (result.Violation is { } confirmed)
@@ -60,20 +107,51 @@ internal sealed class HashProbe(
         return result.MemberCount;
     }
 
-    /// <summary>Runs one comparison only to update <see cref="Latest"/>.</summary>
-    public Task RefreshAsync(long? revision, CancellationToken cancellationToken) => CompareOnceAsync(revision, cancellationToken);
-
-    private async Task<(ConsistencyViolation? Violation, int MemberCount)> CompareOnceAsync(
-        long? revision, CancellationToken cancellationToken)
+    /// <summary>Runs one comparison only to update the result that <see cref="Update"/> returns.</summary>
+    public async Task RefreshAsync(CancellationToken cancellationToken)
     {
-        if (revision is not { } knownRevision)
+        try
         {
-            return (null, 0);
+            await CompareOnceAsync(cancellationToken);
         }
+        finally
+        {
+            _isRefreshPending = false;
+        }
+    }
 
-        var hashes = await GetHashesAsync(knownRevision, cancellationToken);
-        Latest = HashComparisonResult.Compare(hashes);
-        return (HashComparisonResult.FindMismatch(knownRevision, hashes), hashes.Count);
+    private bool IsRecheckDue(ClusterState state) => IsPeriodic && (_isAlarmActive || state.HashComparison is { AllMatch: false })
+        && _scanLock.CurrentCount > 0 && cluster.Time.GetElapsedTime(Interlocked.Read(ref _lastScanEndedAt)) >= RecheckInterval;
+
+    /// <summary>
+    /// A match from before an alarm must not justify disarming it, and a mismatch must not be blamed on the member's replacement. A
+    /// mismatch outlasts its alarm only if a later comparison can clear it.
+    /// </summary>
+    private bool IsCurrent(Comparison comparison, ClusterState state) =>
+        (comparison.AlarmEpoch == _alarmEpoch || (IsPeriodic && !comparison.Result.AllMatch))
+        && !comparison.Hashes.Any(hash => comparison.Result.DifferingEndpoints.Contains(hash.Endpoint)
+            && state.FindEndpoint(hash.Endpoint)?.LastMemberId is { } memberId && memberId != hash.MemberId);
+
+    private async Task<(ConsistencyViolation? Violation, int MemberCount)> CompareOnceAsync(CancellationToken cancellationToken)
+    {
+        await _scanLock.WaitAsync(cancellationToken);
+        try
+        {
+            if (getRevision() is not { } revision)
+            {
+                return (null, 0);
+            }
+
+            var alarmEpoch = _alarmEpoch;
+            var hashes = await GetHashesAsync(revision, cancellationToken);
+            _latest = HashComparisonResult.Compare(hashes) is { } result ? new Comparison(result, hashes, alarmEpoch) : null;
+            return (HashComparisonResult.FindMismatch(revision, hashes), hashes.Count);
+        }
+        finally
+        {
+            Interlocked.Exchange(ref _lastScanEndedAt, cluster.Time.GetTimestamp());
+            _scanLock.Release();
+        }
     }
 
     /// <summary>
@@ -106,4 +184,6 @@ internal sealed class HashProbe(
             ? new MemberHash(endpoint.Address.Label, metadata.MemberId, response.Message.Hash, response.Message.CompactRevision)
             : null;
     }
+
+    private sealed record Comparison(HashComparisonResult Result, IReadOnlyList<MemberHash> Hashes, int AlarmEpoch);
 }

@@ -27,7 +27,11 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
         peer.Handlers["Range"] = _ => new RangeResponse { Header = CreateHeader() };
         peer.Handlers["MemberList"] = _ =>
             new MemberListResponse { Header = CreateHeader(), Members = { MemberList.Select(m => m.ToMember()) } };
-        peer.Handlers["HashKV"] = _ => new HashKVResponse { Header = CreateHeader(), Hash = Hash, CompactRevision = 1 };
+        peer.Handlers["HashKV"] = _ =>
+        {
+            HashGate?.Wait();
+            return new HashKVResponse { Header = CreateHeader(), Hash = Hash, CompactRevision = 1 };
+        };
         MemberList = [this];
     }
 
@@ -46,6 +50,9 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
 
     /// <summary>If set, Status responses are blocked until this event is signaled.</summary>
     public ManualResetEventSlim? StatusGate { get; set; }
+
+    /// <summary>If set, HashKV responses are blocked until this event is signaled.</summary>
+    public ManualResetEventSlim? HashGate { get; set; }
 
     /// <summary>The backend quota in bytes, as reported by etcd 3.6 and later. The database size is always 1,000 bytes.</summary>
     public long Quota { get; set; }

@@ -175,15 +175,37 @@ public sealed class ClusterInstrumentsTests : IDisposable
     }
 
     [Fact]
-    public async Task Failed_state_update_fails_the_scrape_and_a_valid_state_recovers()
+    public async Task Failed_state_update_removes_only_the_gauges_of_that_cluster_until_a_valid_state_arrives()
     {
-        _instruments.Update(null!);
-        _metrics.Invoking(m => m.Refresh()).Should().Throw<InvalidOperationException>().WithInnerException<NullReferenceException>();
+        using var other = new ClusterInstruments(_metrics, new ClusterConfiguration { Name = "other", Endpoints = Endpoints });
+        other.Update(TestClusters.Healthy());
+        ReportChanges(ClusterStateChanges.None);
+        _metrics.Refresh();
+
+        _instruments.Update(TestClusters.Healthy() with { View = null! });
+        _metrics.Refresh();
+        _metrics.Refresh();
+
+        (await GetSeriesAsync()).Should().Contain("etcd_probe_exporter_internal_errors_total{where=scrape}", 1)
+            .And.ContainKeys("etcd_probe_cluster_writable{etcd_cluster=other}", $"etcd_probe_attempts_total{{{Labels},operation=put}}")
+            .And.NotContainKeys(
+                "etcd_probe_cluster_writable{etcd_cluster=prod}", $"etcd_probe_in_flight_seconds{{{Labels},operation=put}}");
 
         ReportChanges(ClusterStateChanges.None);
 
         _metrics.Refresh();
         (await GetSeriesAsync()).Should().Contain($"etcd_probe_in_flight_seconds{{{Labels},operation=put}}", 0);
+    }
+
+    [Fact]
+    public async Task Failed_feature_update_keeps_the_core_metrics()
+    {
+        _instruments.Update(TestClusters.Healthy(), _ => throw new InvalidOperationException());
+        _metrics.Refresh();
+        _metrics.Refresh();
+
+        (await GetSeriesAsync()).Should().Contain("etcd_probe_exporter_internal_errors_total{where=scrape}", 1)
+            .And.Contain("etcd_probe_cluster_writable{etcd_cluster=prod}", 1);
     }
 
     [Fact]

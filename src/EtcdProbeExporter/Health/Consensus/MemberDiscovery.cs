@@ -45,6 +45,26 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         return changes;
     }
 
+    /// <summary>
+    /// Returns the endpoints that were discovered under the previous configuration and remain valid under this one. If none of the
+    /// configured endpoints was probed before, the name may now refer to another cluster, so no endpoint is kept.
+    /// </summary>
+    public IReadOnlyList<EndpointAddress> SelectRetained(IReadOnlyList<EndpointSnapshot> previous)
+    {
+        if (!previous.Any(IsConfigured))
+        {
+            return [];
+        }
+
+        return
+        [
+            .. previous.Where(p => p.Source == EndpointSource.Discovered && !IsConfigured(p)).Select(p => p.Address)
+                .Where(address => address.IsTls == _usesTls && (_allowsLoopback || !address.IsLoopback)),
+        ];
+
+        bool IsConfigured(EndpointSnapshot endpoint) => cluster.Endpoints.Any(e => e.Label == endpoint.Address.Label);
+    }
+
     private DiscoveryChanges GetChanges(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
     {
         var unprobed = list.Where(m => !probed.Any(p => PointsTo(p, m))).ToList();

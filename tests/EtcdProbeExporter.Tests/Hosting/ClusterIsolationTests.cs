@@ -1,0 +1,90 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Hosting;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Metrics;
+
+namespace EtcdProbeExporter.Tests.Hosting;
+
+/// <summary>Tests what is served for a cluster after an internal error in its evaluation or diagnosis.</summary>
+public sealed class ClusterIsolationTests : IDisposable
+{
+    private readonly ClosedPort _port = new();
+    private readonly FailingClock _evaluationClock = new();
+    private readonly FailingClock _historyClock = new();
+    private readonly MetricsCollector _metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions);
+    private readonly ClusterContext _context;
+    private readonly MonitoredCluster _cluster;
+
+    public ClusterIsolationTests()
+    {
+        var cluster = new ClusterConfiguration { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", _port.Number)] };
+        _context = TestDependencies.CreateClusterContext(cluster, _evaluationClock);
+        _cluster = new MonitoredCluster(_context, _metrics, new HistoryStore(_historyClock));
+    }
+
+    [Fact]
+    public async Task Failed_diagnosis_keeps_the_core_metrics_and_reports_an_internal_error()
+    {
+        await _cluster.Monitor.CheckAsync(_ => { }, default);
+        (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_incident_open*");
+        _historyClock.FailsMonotonicClock = true;
+
+        var state = await _cluster.Monitor.CheckAsync(_ => { }, default);
+
+        _cluster.Latest.State.Should().BeSameAs(state);
+        _cluster.Latest.Diagnosis.IsHealthy.Should().BeFalse();
+        _cluster.Latest.Diagnosis.Findings.Should().ContainSingle().Which.Runbook.Should().Be("EtcdProbeInternalError");
+        _context.Errors.GetCount(ExporterComponent.History).Should().BePositive();
+        (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*")
+            .And.NotContainMatch("etcd_probe_cluster_incident*").And.NotContainMatch("etcd_probe_*_cause_info*");
+    }
+
+    [Fact]
+    public async Task Failed_evaluation_withdraws_the_previous_state_until_an_evaluation_succeeds()
+    {
+        await _cluster.Monitor.CheckAsync(_ => { }, default);
+        _cluster.Latest.State.Probes.IsWritable.Should().BeFalse();
+        (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*");
+        _evaluationClock.FailsWallClock = true;
+
+        await _cluster.Monitor.Awaiting(monitor => monitor.RunEvaluationAsync(default)).Should().ThrowAsync<NotSupportedException>();
+
+        _cluster.Latest.State.Probes.IsWritable.Should().BeNull();
+        _cluster.Latest.Diagnosis.Findings.Should().ContainSingle().Which.Runbook.Should().Be("EtcdProbeInternalError");
+        (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_attempts_total*")
+            .And.NotContainMatch("etcd_probe_cluster_writable*").And.NotContainMatch("etcd_probe_endpoint_state*");
+
+        _evaluationClock.FailsWallClock = false;
+        await _cluster.Monitor.CheckAsync(_ => { }, default);
+
+        (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*").And.ContainMatch("etcd_probe_endpoint_state*");
+    }
+
+    public void Dispose()
+    {
+        _cluster.Dispose();
+        _port.Dispose();
+    }
+
+    private async Task<IEnumerable<string>> GetSeriesAsync()
+    {
+        _metrics.Refresh();
+        return (await _metrics.Registry.GetSeriesAsync()).Keys;
+    }
+
+    /// <summary>Simulates a bug in the code that reads the clock.</summary>
+    private sealed class FailingClock : TimeProvider
+    {
+        public bool FailsMonotonicClock { get; set; }
+
+        public bool FailsWallClock { get; set; }
+
+        public override long GetTimestamp() => FailsMonotonicClock ? throw new NotSupportedException() : base.GetTimestamp();
+
+        public override DateTimeOffset GetUtcNow() => FailsWallClock ? throw new NotSupportedException() : base.GetUtcNow();
+    }
+}
