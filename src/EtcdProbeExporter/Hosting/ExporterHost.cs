@@ -24,7 +24,7 @@ internal static partial class ExporterHost
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var configuration = loaded.Configuration;
-        await using var logOutput = new QueuedLogWriter(environment.Error);
+        await using var logOutput = new QueuedLogWriter(environment.Error, environment.Time);
         using var loggerFactory = LoggerFactory.Create(new LineLoggerProvider(logOutput, configuration.Log, environment.Time).AddTo);
         var configLogger = loggerFactory.CreateLogger(LogCategories.Configuration);
         foreach (var warning in loaded.Warnings)

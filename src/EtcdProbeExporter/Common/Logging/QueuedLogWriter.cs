@@ -16,22 +16,23 @@ internal sealed class QueuedLogWriter : TextWriter
     /// <summary>The queue length. It holds the burst of lines when every probe of several hundred endpoints fails at once.</summary>
     public const int Capacity = 4096;
 
-    /// <summary>How long <see cref="Dispose(bool)"/> waits for the queued lines to be written.</summary>
+    /// <summary>How long <see cref="DisposeAsync"/> waits for the queued lines to be written.</summary>
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(1);
 
 #pragma warning disable CA2213 // The caller owns the output, and a blocked writer thread may use the queue after disposal.
     private readonly TextWriter _output;
     private readonly BlockingCollection<string?> _lines = new(Capacity);
 #pragma warning restore CA2213
-    private readonly Thread _thread;
+    private readonly TimeProvider _time;
+    private readonly Task _writerTask;
     private readonly Lock _lock = new(); // TryAdd throws after CompleteAdding.
     private long _droppedLines;
 
-    public QueuedLogWriter(TextWriter output)
+    public QueuedLogWriter(TextWriter output, TimeProvider time)
     {
         _output = output;
-        _thread = new Thread(WriteLines) { IsBackground = true, Name = "log output" };
-        _thread.Start();
+        _time = time;
+        _writerTask = BlockingCall.Start(WriteLines);
     }
 
     public override Encoding Encoding => _output.Encoding;
@@ -52,15 +53,15 @@ internal sealed class QueuedLogWriter : TextWriter
         }
     }
 
-    protected override void Dispose(bool disposing)
+    public override async ValueTask DisposeAsync()
     {
         lock (_lock)
         {
             _lines.CompleteAdding();
         }
 
-        _thread.Join(FlushTimeout);
-        base.Dispose(disposing);
+        await Task.WhenAny(_writerTask, Task.Delay(FlushTimeout, _time));
+        await base.DisposeAsync();
     }
 
     private void WriteLines()
@@ -74,7 +75,7 @@ internal sealed class QueuedLogWriter : TextWriter
             }
             catch (Exception)
             {
-                // An unhandled exception on this thread would end the process, and there is nowhere to log it.
+                // There is nowhere to report the error, and the next line may succeed.
                 Interlocked.Increment(ref _droppedLines);
             }
         }

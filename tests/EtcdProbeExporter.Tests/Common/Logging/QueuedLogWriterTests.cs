@@ -8,7 +8,7 @@ public sealed class QueuedLogWriterTests
     public async Task Full_queue_drops_and_counts_new_lines_and_keeps_the_order_of_the_rest()
     {
         using var output = new BlockedWriter();
-        using var writer = new QueuedLogWriter(output);
+        await using var writer = new QueuedLogWriter(output, TimeProvider.System);
         WriteLines(writer, 0, 1);
         await output.Blocked.WaitAsync(TimeSpan.FromSeconds(30));
 
@@ -22,10 +22,10 @@ public sealed class QueuedLogWriterTests
     }
 
     [Fact]
-    public void Dispose_writes_the_queued_lines()
+    public async Task Dispose_writes_the_queued_lines()
     {
         using var output = new StringWriter();
-        using (var writer = new QueuedLogWriter(output))
+        await using (var writer = new QueuedLogWriter(output, new ManualTimeProvider()))
         {
             WriteLines(writer, 0, 3);
         }
