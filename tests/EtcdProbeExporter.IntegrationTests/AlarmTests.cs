@@ -52,6 +52,30 @@ public sealed class AlarmTests
         recorder.SplitBrainStates.Should().Equal("none");
     }
 
+    [QuotaFact]
+    public async Task Put_result_is_absent_while_the_quota_guard_holds_back_puts_after_a_disarm()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"]);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var member = etcd.Members[0];
+        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy");
+        await BulkKeys.FillQuotaAsync(member);
+        await exporter.EventuallyAsync(
+            s => s.State(member) == "no_space" && s.Success(member, "put") == 0 && s.ClusterMetric("success", ("operation", "put")) == 0,
+            "the member rejects puts",
+            40);
+
+        await etcd.EtcdctlAsync(["alarm", "disarm"]);
+
+        var after = await exporter.EventuallyAsync(
+            s => s.State(member) == "healthy" && s.Success(member, "put") is null
+                && s.ClusterMetric("success", ("operation", "put")) is null && s.ClusterMetric("writable") is null,
+            "the rejected puts are no longer reported");
+        after.Text.Value("etcd_probe_skipped_total", ("etcd_endpoint", member.Endpoint), ("operation", "put"), ("reason", "quota_guard"))
+            .Should().BePositive();
+        after.Success(member, "get").Should().Be(1);
+    }
+
     [EtcdFact]
     public async Task Corrupt_alarm_is_reported_with_its_member_until_disarmed()
     {
@@ -93,5 +117,15 @@ public sealed class AlarmTests
         using var http = new HttpClient();
         using var body = new StringContent($$"""{"action":"ACTIVATE","memberID":"{{memberId}}","alarm":"{{alarm}}"}""");
         (await http.PostAsync(new Uri($"http://{etcd.Members[0].Endpoint}/v3/maintenance/alarm"), body)).EnsureSuccessStatusCode();
+    }
+
+    /// <summary>A test that needs the backend quota in Status responses, which etcd reports since 3.6.</summary>
+    private sealed class QuotaFactAttribute : FactAttribute
+    {
+        public QuotaFactAttribute()
+        {
+            Skip = Tools.GetSkipReason([])
+                ?? (EtcdRelease.IsOlderThan("3.6") ? "releases before 3.6 do not report their quota" : null);
+        }
     }
 }

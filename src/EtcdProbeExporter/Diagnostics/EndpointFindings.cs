@@ -234,7 +234,8 @@ internal static class EndpointFindings
                     IsLeaderStalled(state) ? EndpointCauses.LeasesWaitingForLeader : EndpointCauses.LeasesNotRenewed,
                     probes.Address.Label,
                     $"{endpointName} is not renewing leases, although it accepts writes",
-                    $"keep-alives fail ({DisplayFormat.FormatFailure(lease.KeepAlives.Last!.Value)}). Clients that hold a lock or a leader "
+                    $"keep-alives fail ({(lease.KeepAlives.Last is { } last ? DisplayFormat.FormatFailure(last) : "no response")}). "
+                        + "Clients that hold a lock or a leader "
                         + $"election "
                     + "through this endpoint lose it when their lease expires"),
                 LeaseProblem.EndedEarly => Finding.Create(

@@ -98,9 +98,10 @@ internal static class StallMessages
         var missing = watch.RecentTicks.Reverse().TakeWhile(s => s.Outcome != TickOutcome.Succeeded).Count();
         var events = missing >= OperationState.MaxRecentTicks ? $"none of the last {missing} expected events arrived"
             : $"the last {missing} expected events did not arrive";
+        var failure = watch.Last is { } last ? DisplayFormat.FormatFailure(last) : "no recent result";
         return (
             $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is not delivering watch events (watch_stalled)",
-            $"{events} ({DisplayFormat.FormatFailure(watch.Last!.Value)}). Put and get still succeed. Clients that watch through this "
+            $"{events} ({failure}). Put and get still succeed. Clients that watch through this "
                 + $"endpoint, "
             + "such as an API server, see no changes");
     }

@@ -44,6 +44,9 @@ internal readonly record struct EndpointEvidence
     /// <summary>Whether some operation has yet to complete its first tick. That operation may be hung.</summary>
     public bool HasPendingFirstProbe { get; init; }
 
+    /// <summary>Whether the result of some scheduled operation has expired without being replaced.</summary>
+    public bool HasOverdueProbe { get; init; }
+
     /// <summary>Whether new connections fail while an established connection still works.</summary>
     public bool RejectsNewConnections { get; init; }
 
@@ -72,6 +75,7 @@ internal readonly record struct EndpointEvidence
             GetLocal = GetCurrentResult(endpoint, ProbeOperation.GetLocal, isUnresponsive),
             Status = GetCurrentResult(endpoint, ProbeOperation.Status, isUnresponsive),
             HasPendingFirstProbe = endpoint.Operations.Any(o => !o.IsFirstTickComplete && o.Operation != ProbeOperation.Watch),
+            HasOverdueProbe = endpoint.HasOverdueProbe,
             RejectsNewConnections = endpoint.NewConnectionError is not null,
             HasMemberListResponse = !isUnresponsive && endpoint.Members is not null,
             Member = endpoint.Status,

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Health;
 /// Maps evidence to an endpoint state. The rules are checked in the following order, and the first match wins. docs/states.md describes the
 /// same states for operators.
 /// <list type="number">
-/// <item><c>unknown</c>: no probe has completed yet.</item>
+/// <item><c>unknown</c>: no probe has a current result.</item>
 /// <item><c>tls_error</c>, <c>unreachable</c>, <c>unresponsive</c>: no request got a response, because TLS failed, the connection failed,
 /// or the requests timed out, respectively.</item>
 /// <item><c>foreign</c>: the member belongs to another cluster, so the rest of its status is irrelevant.</item>
@@ -23,7 +23,7 @@ namespace EtcdProbeExporter.Health;
 /// <item><c>read_stalled</c>: linearizable reads time out while everything else succeeds promptly.</item>
 /// <item><c>slow</c>: some of the last ten ticks timed out or were skipped while others succeeded.</item>
 /// <item><c>watch_stalled</c>: only the watch fails to deliver events.</item>
-/// <item><c>unknown</c>: some operation has not completed its first tick.</item>
+/// <item><c>unknown</c>: some operation has not completed its first tick, or its result has expired.</item>
 /// <item><c>healthy</c>: none of the above applies. Status may be denied to the exporter, and an isolated tick may have been missed.</item>
 /// </list>
 /// </summary>
@@ -41,7 +41,7 @@ internal static class EndpointStateClassifier
             ?? ClassifyBlockedWrites(evidence)
             ?? ClassifyUnexplainedFailure(evidence)
             ?? ClassifyDegradation(evidence)
-            ?? (evidence.HasPendingFirstProbe ? EndpointState.Unknown : EndpointState.Healthy);
+            ?? (evidence.HasPendingFirstProbe || evidence.HasOverdueProbe ? EndpointState.Unknown : EndpointState.Healthy);
     }
 
     /// <summary>Classifies an endpoint that sent no response. Returns null if there was any response, even an error from etcd.</summary>

@@ -75,11 +75,13 @@ internal sealed record Hang(Instant Since, Instant NoticedAt, bool IncludesPut)
     }
 
     /// <summary>
-    /// Returns whether the last ten put ticks all timed out or were skipped. Linearizable reads are used if puts are not probed.
+    /// Returns whether the last ten put ticks all timed out or were skipped. Linearizable reads are used if no puts are sent.
     /// </summary>
     public static bool AreAllTicksMissed(EndpointSnapshot endpoint)
     {
-        var ticks = (endpoint.FindOperation(ProbeOperation.Put) ?? endpoint.FindOperation(ProbeOperation.Get))?.RecentTicks ?? [];
+        var ticks = endpoint.FindOperation(ProbeOperation.Put)?.RecentTicks is { Count: > 0 } putTicks
+            ? putTicks
+            : endpoint.FindOperation(ProbeOperation.Get)?.RecentTicks ?? [];
         return ticks.Count >= OperationState.MaxRecentTicks && ticks.All(s => s.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped);
     }
 

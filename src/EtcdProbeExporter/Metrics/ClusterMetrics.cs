@@ -53,7 +53,8 @@ internal static class ClusterMetrics
     public static readonly MetricTable<ClusterState> State = new MetricTable<ClusterState>(Label.Cluster)
         .Gauge(
             "etcd_probe_cluster_success",
-            "Whether the last completed cluster probe succeeded on any endpoint (1) or failed (0). Absent until the first probe completes.",
+            "Whether the last completed cluster probe succeeded on any endpoint (1) or failed (0). Absent until the first probe "
+                + "completes, while the probe is suppressed, and if the result has expired.",
             [Label.Operation],
             c => c.Probes.Operations.Select(o => new Sample(FromBoolean(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
@@ -147,12 +148,12 @@ internal static class ClusterMetrics
         .Gauge(
             "etcd_probe_cluster_members_healthy",
             "Number of voting members whose endpoint is in the healthy state. Absent until a member list has been retrieved.",
-            c => GetView(c)?.HealthyVoterCount)
+            c => GetCurrentView(c)?.HealthyVoterCount)
         .Gauge(
             "etcd_probe_cluster_members_answering",
             "Number of voting members that respond to requests, even if only with an error. A responding member may still be unable "
                 + "to participate in quorum (see etcd_probe_cluster_failure_tolerance). Absent until a member list has been retrieved.",
-            c => GetView(c)?.RespondingVoterCount)
+            c => GetCurrentView(c)?.RespondingVoterCount)
         .Gauge(
             "etcd_probe_cluster_quorum_size",
             "Number of voting members required to commit a write. Absent until a member list has been retrieved.",
@@ -226,6 +227,10 @@ internal static class ClusterMetrics
 
     /// <summary>Returns the cluster view, or null if no member reports its status.</summary>
     private static ClusterView? GetReportedView(ClusterState state) => GetView(state) is { Members.Count: > 0 } view ? view : null;
+
+    /// <summary>Returns the cluster view, or null if the results of a voting member have expired.</summary>
+    private static ClusterView? GetCurrentView(ClusterState state) =>
+        GetView(state) is { Voters: { } voters } view && !voters.Any(v => v.HasExpiredResults) ? view : null;
 
     /// <summary>Returns the client certificate that expires first, or null if none is in use.</summary>
     private static CertificateValidity? FindFirstToExpire(ClusterState state) =>

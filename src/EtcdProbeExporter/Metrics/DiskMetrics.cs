@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Metrics;
@@ -28,20 +29,23 @@ internal static class DiskMetrics
             d => d.FailureCount)
         .Gauge(
             "etcd_probe_disk_free_bytes",
-            "Free space in bytes on the file system that contains disk.path. Absent unless disk.path is set.",
-            d => d.Space?.FreeBytes)
+            "Free space in bytes on the file system that contains disk.path. Absent unless disk.path is set, and while the disk is hung.",
+            d => GetCurrentSpace(d)?.FreeBytes)
         .Gauge(
             "etcd_probe_disk_size_bytes",
-            "Total size in bytes of the file system that contains disk.path. Absent unless disk.path is set.",
-            d => d.Space?.TotalBytes)
+            "Total size in bytes of the file system that contains disk.path. Absent unless disk.path is set, and while the disk is hung.",
+            d => GetCurrentSpace(d)?.TotalBytes)
         .Gauge(
             "etcd_probe_disk_free_inodes",
             "Number of free inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
                 + "has no inode limit.",
-            d => d.Space?.Inodes?.Free)
+            d => GetCurrentSpace(d)?.Inodes?.Free)
         .Gauge(
             "etcd_probe_disk_inodes",
             "Total number of inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
                 + "has no inode limit.",
-            d => d.Space?.Inodes?.Total);
+            d => GetCurrentSpace(d)?.Inodes?.Total);
+
+    /// <summary>Returns the disk space, or null while the disk is hung, because the space is measured after each write.</summary>
+    private static DiskSpace? GetCurrentSpace(DiskSnapshot disk) => disk.InFlightDuration < DiskProbe.WriteTimeout ? disk.Space : null;
 }

@@ -81,6 +81,7 @@ internal static class EndpointMetrics
                 + "an endpoint taken from the member list.",
             ["source"],
             e => [e.Probes.Source.Label()])
+        .NeverExpires()
         .Info(
             "etcd_probe_endpoint_info",
             "Always 1. The kind label is the type of server at the endpoint. member: a single etcd member. gateway: a TCP gateway "
@@ -120,13 +121,13 @@ internal static class EndpointMetrics
             "etcd_probe_endpoint_large_values_lost",
             "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. This "
                 + "indicates dropped packets, typically an MTU problem, and not data loss in etcd. Absent until a large value has been "
-                + "probed.",
+                + "probed, and if the result has expired.",
             e => FromBoolean(e.Probes.AreLargeValuesDropped))
         .Gauge(
             "etcd_probe_endpoint_watch_delay_beside_reads_seconds",
             "Longest delay of a watch response while ten concurrent readers ran range reads on the same connection. The readers "
                 + "read the key prefix set in probe.read_beside_watch for two seconds once a minute. Absent if that setting is not set, "
-                + "and before the first measurement.",
+                + "before the first measurement, and if the measurement has expired.",
             e => e.Probes.WatchDelayUnderLoad?.TotalSeconds)
         .Info(
             "etcd_probe_endpoint_lease_info",
@@ -137,7 +138,8 @@ internal static class EndpointMetrics
             e => LeaseProblemDetector.Detect(e.Probes) is { } problem ? [problem.Label()] : null)
         .Gauge(
             "etcd_probe_success",
-            "Whether the last completed probe of the endpoint succeeded (1) or failed (0). Absent until the first probe completes.",
+            "Whether the last completed probe of the endpoint succeeded (1) or failed (0). Absent until the first probe "
+                + "completes, while the probe is suppressed, and if the result has expired.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(FromBoolean(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(

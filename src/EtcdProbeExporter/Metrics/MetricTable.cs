@@ -23,6 +23,13 @@ internal sealed class MetricTable<T>(params string[] subjectLabels)
     /// <summary>Adds a gauge with one series. The series is absent while the callback returns null.</summary>
     public MetricTable<T> Gauge(string name, string help, Func<T, double?> value) => Add(MetricType.Gauge, name, help, value);
 
+    /// <summary>Exempts the gauge that was added last from expiry. See <see cref="MetricDefinition.NeverExpires"/>.</summary>
+    public MetricTable<T> NeverExpires()
+    {
+        _definitions[^1].NeverExpires = true;
+        return this;
+    }
+
     public MetricTable<T> Gauge(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> series) =>
         Add(MetricType.Gauge, name, help, labels, series);
 
@@ -130,6 +137,9 @@ internal abstract class MetricDefinition
 
     /// <summary>The name of the core metric that this metric follows. Null for the core's own metrics.</summary>
     public string? After { get; init; }
+
+    /// <summary>Whether a gauge remains when its cluster's evaluations have stopped, because it does not report an observation.</summary>
+    public bool NeverExpires { get; set; }
 }
 
 /// <typeparam name="T">The type of the source object that the values are read from.</typeparam>

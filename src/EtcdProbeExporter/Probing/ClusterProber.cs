@@ -20,6 +20,9 @@ internal sealed class ClusterProber : IDisposable
 
     private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>How long a snapshot is current. Evaluations take a new one at least once a second.</summary>
+    private static readonly TimeSpan SnapshotLifetime = TimeSpan.FromSeconds(15);
+
     private readonly ClusterContext _cluster;
     private readonly TimeProvider _time;
     private readonly ProbeObserver _observer;
@@ -27,6 +30,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly StartBarrier _startBarrier;
     private readonly FailoverProber _clusterProbe;
     private readonly LoopGroup _loops;
+    private readonly ResultExpiry _snapshotExpiry;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
     private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
     private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
@@ -40,6 +44,7 @@ internal sealed class ClusterProber : IDisposable
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
+        _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
         _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
@@ -117,6 +122,7 @@ internal sealed class ClusterProber : IDisposable
             Name = _cluster.Name,
             TakenAtUtc = _time.GetUtcNow(),
             TakenAt = _time.Now(),
+            Expiry = _snapshotExpiry,
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
@@ -142,7 +148,7 @@ internal sealed class ClusterProber : IDisposable
     /// <param name="skipReasons">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
     internal static bool? IsWritable(IReadOnlyList<OperationSnapshot> puts, Instant since, IReadOnlyList<SkipReason?> skipReasons)
     {
-        if (puts.Any(p => p.LastSuccessAt is { } succeededAt && succeededAt > since))
+        if (puts.Any(p => p is { IsOverdue: false, LastSuccessAt: { } succeededAt } && succeededAt > since))
         {
             return true;
         }
@@ -150,7 +156,7 @@ internal sealed class ClusterProber : IDisposable
         // During an alarm, every member rejects every write, even if no put has been attempted since it was raised. While the quota guard
         // skips puts, the only puts that fail are those to members that are down. An old success with no later failure means that no put
         // was attempted. A member that rejects the exporter may still serve other clients.
-        return skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null) ? false
+        return skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null || p.LastSuccessAt is not null) ? false
             : !skipReasons.Contains(SkipReason.QuotaGuard) && puts.Any(p => p.Last is { Succeeded: false, IsExporterSpecific: false })
                 ? false
             : null;

@@ -13,6 +13,15 @@ internal sealed record ClusterSnapshot
     /// <summary><see cref="TakenAtUtc"/> on the monotonic clock, or zero if it was not recorded.</summary>
     public Instant TakenAt { get; init; }
 
+    /// <summary>The source of <see cref="IsExpired"/>, or null if the snapshot was not taken from a running prober.</summary>
+    public ResultExpiry? Expiry { private get; init; }
+
+    /// <summary>
+    /// Whether the snapshot is too old to report, which means that evaluations have stopped. This reads the clock, so it is meant for the
+    /// readers of an evaluated state and not for the evaluation.
+    /// </summary>
+    public bool IsExpired => Expiry?.HasExpired(TakenAt) == true;
+
     public required IReadOnlyList<EndpointSnapshot> Endpoints { get; init; }
 
     /// <summary>The operations of the cluster probe, which fails over between endpoints.</summary>
@@ -31,7 +40,7 @@ internal sealed record ClusterSnapshot
     /// <summary>Whether there is a cluster to evaluate. False if every endpoint is known not to represent an etcd member.</summary>
     public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.RepresentsMember());
 
-    /// <summary>Returns the latest result of the cluster probe for an operation, or null if no attempt has completed.</summary>
+    /// <summary>Returns the latest result of the cluster probe for an operation, or null if there is no current result.</summary>
     public ProbeResult? GetLastResult(ProbeOperation operation) => Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
 
     /// <summary>

@@ -19,6 +19,7 @@ internal sealed class EndpointContext : IDisposable
         Position = position;
         Timetable = timetable;
         Cluster = cluster;
+        Expiry = ResultExpiry.ForProbes(cluster);
         _events = new EndpointEventPublisher(address, cluster, observer);
 
         var kindDetector = new EndpointKindDetector(_events.LogKindChange);
@@ -37,6 +38,8 @@ internal sealed class EndpointContext : IDisposable
     public ProbeTimetable Timetable { get; }
 
     public ClusterContext Cluster { get; }
+
+    public ResultExpiry Expiry { get; }
 
     public RotatingConnection Connection { get; }
 
@@ -77,7 +80,8 @@ internal sealed class EndpointContext : IDisposable
     public ConfiguredTaskAwaitable WaitUntilCompletedOrSlowAsync(Task call) =>
         call.WaitAsync(SlowCallThreshold, Cluster.Time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    public OperationState CreateOperationState(ProbeOperation operation) => new(operation, _events.Publish, Cluster.Time, Cluster.Pauses);
+    public OperationState CreateOperationState(ProbeOperation operation) =>
+        new(operation, _events.Publish, Expiry, Cluster.Time, Cluster.Pauses);
 
     /// <summary>Creates a probe that runs an operation at this endpoint's position in the timetable.</summary>
     public ScheduledProbe CreateScheduledProbe(

@@ -74,8 +74,11 @@ internal sealed class EndpointProber : IDisposable
     }
 
     /// <summary>Runs the first half of a one-off probe round: the status, which determines which other requests may be sent.</summary>
-    public Task CheckStatusAsync(CancellationToken cancellationToken) =>
-        _probes.First(o => o.State.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
+    public Task CheckStatusAsync(CancellationToken cancellationToken)
+    {
+        Endpoint.Expiry.Disable();
+        return _probes.First(o => o.State.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
+    }
 
     /// <summary>
     /// Runs the second half of a one-off probe round. The remaining operations run concurrently, so that a hung member costs only one
@@ -129,7 +132,7 @@ internal sealed class EndpointProber : IDisposable
 
     public EndpointSnapshot GetSnapshot()
     {
-        var memberList = Endpoint.Member.MemberList;
+        var memberList = GetCurrentMemberList();
         var kind = Endpoint.Kind;
         var optional = new OptionalProbeResults();
         foreach (var probe in _optionalProbes.All)
@@ -147,7 +150,7 @@ internal sealed class EndpointProber : IDisposable
             Kind = kind,
             Operations = [.. optional.Watch is null ? operations : operations.Append(optional.Watch)],
             Unsupported = Endpoint.Unsupported.All,
-            Sample = representsMember ? Endpoint.Member.Sample : null,
+            Sample = representsMember ? GetCurrentSample() : null,
             LastMemberId = representsMember ? Endpoint.Member.LastId : null,
 
             // Members is empty if the endpoint returned a list that does not describe etcd members.
@@ -170,6 +173,18 @@ internal sealed class EndpointProber : IDisposable
     }
 
     public void Dispose() => Endpoint.Dispose();
+
+    private StatusSample? GetCurrentSample() =>
+        Endpoint.Member.Sample is { } sample && !Endpoint.Expiry.HasExpired(sample.ReceivedAt) ? sample : null;
+
+    private MemberListResult GetCurrentMemberList()
+    {
+        var memberList = Endpoint.Member.MemberList;
+        var pollInterval = MemberListProbe.GetPollInterval(Endpoint.Cluster.Probe.Interval);
+        return memberList is { Members: not null, ReceivedAt: { } receivedAt } && Endpoint.Expiry.HasExpired(receivedAt, pollInterval)
+            ? memberList with { Members = null }
+            : memberList;
+    }
 
     private ScheduledProbe CreateProbe(ProbeOperation operation) => Endpoint.CreateScheduledProbe(
         operation,

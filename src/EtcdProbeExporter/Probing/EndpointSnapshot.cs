@@ -28,8 +28,8 @@ internal sealed record EndpointSnapshot
     public IEnumerable<OperationSnapshot> AllOperations => Lease is null ? Operations : Operations.Append(Lease.KeepAlives);
 
     /// <summary>
-    /// The latest status with its timestamps. Null if the latest status probe failed, if none has completed, or if the server does not
-    /// represent a member.
+    /// The latest status with its timestamps. Null if the latest status probe failed, if none has completed, if the status has
+    /// expired, or if the server does not represent a member.
     /// </summary>
     public required StatusSample? Sample { get; init; }
 
@@ -56,7 +56,7 @@ internal sealed record EndpointSnapshot
             .DefaultIfEmpty().MaxBy(r => r.EndedAt).Response
         : null;
 
-    /// <summary>The member list that this member reports, or null if the request failed or was denied.</summary>
+    /// <summary>The member list that this member reports, or null if the request failed or was denied, or the list has expired.</summary>
     public required IReadOnlyList<ClusterMember>? Members { get; init; }
 
     /// <summary>
@@ -114,6 +114,9 @@ internal sealed record EndpointSnapshot
     /// </summary>
     public bool IsFirstRoundComplete => Operations.All(o => o.IsFirstTickComplete || o.Operation == ProbeOperation.Watch
         || (Status is { IsLearner: true } && o.Operation is ProbeOperation.Put or ProbeOperation.Get));
+
+    /// <summary>Whether the result of a scheduled operation has expired. The watch has no result while cluster puts fail.</summary>
+    public bool HasOverdueProbe => Operations.Any(o => o.IsOverdue && o.Operation != ProbeOperation.Watch);
 
     public OperationSnapshot? FindOperation(ProbeOperation operation)
     {

@@ -26,6 +26,7 @@ internal sealed partial class FailoverProber
     private readonly ProbeObserver _observer;
     private readonly KeyProbe _keyProbe;
     private readonly TimeProvider _time;
+    private readonly ResultExpiry _expiry;
     private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
     private readonly Func<List<EndpointProber>> _getEndpoints;
     private readonly IReadOnlyList<ScheduledProbe> _probes;
@@ -39,6 +40,7 @@ internal sealed partial class FailoverProber
         _observer = observer;
         _getEndpoints = getEndpoints;
         _time = cluster.Time;
+        _expiry = ResultExpiry.ForProbes(cluster);
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
         _keyProbe = new KeyProbe(cluster, cluster.Keys.Cluster);
         _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
@@ -71,6 +73,7 @@ internal sealed partial class FailoverProber
     /// </summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
+        _expiry.Disable();
         await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
         foreach (var probe in _probes.Where(o => o.State.Last is { Succeeded: true }))
         {
@@ -163,7 +166,7 @@ internal sealed partial class FailoverProber
         _getEndpoints().FindAll(e => e.Endpoint.Unsupported.IsSupported(operation));
 
     private ScheduledProbe CreateProbe(ProbeOperation operation, ProbeTimetable timetable) => new(
-        new OperationState(operation, Publish, _time, _cluster.Pauses),
+        new OperationState(operation, Publish, _expiry, _time, _cluster.Pauses),
         timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
         CreateBoundary(ExporterComponent.Probe, operation.Label()),
         _time,

@@ -3,7 +3,9 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>The state of one operation at one point in time.</summary>
-/// <param name="Last">The latest result, or null if no attempt has completed.</param>
+/// <param name="Last">
+/// The latest result, or null if no attempt has completed, the operation is held back or the result has expired.
+/// </param>
 /// <param name="LastSuccessAtUtc">The wall-clock time of the latest success, or null if there is none.</param>
 /// <param name="InFlightDuration">The age of the in-flight attempt, or zero if there is none.</param>
 internal sealed record OperationSnapshot(
@@ -17,6 +19,9 @@ internal sealed record OperationSnapshot(
 
     /// <summary>Whether at least one tick has completed, successfully or not, or was deliberately skipped.</summary>
     public bool IsFirstTickComplete { get => field || Last is not null; init; }
+
+    /// <summary>Whether the operation has neither completed nor been deliberately skipped for so long that its result expired.</summary>
+    public bool IsOverdue { get; init; }
 
     /// <summary>
     /// The current age of the in-flight attempt, rather than its age at snapshot time. Scrapes must use this live value, because an attempt

@@ -8,8 +8,12 @@ namespace EtcdProbeExporter.Probing;
 /// watch event triggered it, and is published as a <see cref="ProbeEvent"/>. Probes write the state, and evaluations and scrapes read it on
 /// other threads.
 /// </summary>
+/// <remarks>
+/// The latest result is dropped as soon as the operation is held back. It also expires if nothing replaces it, and so do the recent ticks.
+/// </remarks>
 /// <param name="publish">Receives each event as it occurs.</param>
-internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> publish, TimeProvider time, PauseDetector pauses)
+internal sealed class OperationState(
+    ProbeOperation operation, Action<ProbeEvent> publish, ResultExpiry expiry, TimeProvider time, PauseDetector pauses)
 {
     /// <summary>The number of recent results that are kept for display and for the baseline latency.</summary>
     public const int MaxRecentResults = 60;
@@ -22,19 +26,24 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
     private Instant? _inFlightSince;
     private ProbeResult? _last;
-    private bool _isExempt;
+    private FailureReason? _lastFailure; // Outlives _last, so that an expired failure is not logged again when it recurs.
+    private Instant? _confirmedAt; // When _last was recorded, confirmed or deliberately dropped. Null before the first tick.
+    private Instant _lastTickAt;
+    private bool _isOverdue;
+    private bool _isFirstTickComplete;
     private DateTimeOffset? _lastSuccessAtUtc;
     private Instant? _lastSuccessAt;
 
     public ProbeOperation Operation => operation;
 
-    /// <summary>The latest result, or null if no attempt has completed.</summary>
+    /// <summary>The latest result, or null if no attempt has completed or the result is no longer current.</summary>
     public ProbeResult? Last
     {
         get
         {
             lock (_lock)
             {
+                DropExpired();
                 return _last;
             }
         }
@@ -91,11 +100,12 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     /// Records the result of an attempt. <paramref name="startedAt"/> and <paramref name="endedAt"/> are on the monotonic clock. If an
     /// exporter pause makes the result unreliable, the attempt is counted as skipped instead.
     /// </summary>
-    public void End(ProbeResult result, Instant startedAt, Instant endedAt)
+    /// <param name="keepInFlight">True if attempts overlap. The caller must then maintain the in-flight age itself.</param>
+    public void End(ProbeResult result, Instant startedAt, Instant endedAt, bool keepInFlight = false)
     {
         if (pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
         {
-            Abandon();
+            DiscardAttempt(startedAt, keepInFlight);
             Skip(SkipReason.Paused);
             return;
         }
@@ -107,17 +117,18 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
             EndedAtUtc = time.GetUtcNow(),
             IsThrottled = pauses.Throttling.WasThrottledDuring(result.SentAt, result.EndedAt),
         };
-        publish(new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result) });
+        publish(new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result, keepInFlight) });
     }
 
     /// <summary>
-    /// Records that the operation does not currently apply, such as a put on a learner, so that readiness does not wait for it.
+    /// Records that the operation does not currently apply, such as a put on a learner, which drops its latest result. Readiness
+    /// does not wait for such an operation.
     /// </summary>
     public void MarkNotApplicable()
     {
         lock (_lock)
         {
-            _isExempt = true;
+            HoldBack(keepResult: false);
         }
     }
 
@@ -126,12 +137,25 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     {
         lock (_lock)
         {
-            if (reason == SkipReason.InFlight)
+            DropExpired();
+            switch (reason)
             {
-                AddTick(new TickRecord(TickOutcome.Skipped, time.Now()));
-            }
+                case SkipReason.InFlight:
+                    AddTick(new TickRecord(TickOutcome.Skipped, time.Now()));
+                    if (_last is { Failure: FailureReason.Timeout })
+                    {
+                        _confirmedAt = time.Now(); // The next attempt hangs too.
+                    }
 
-            _isExempt |= reason is SkipReason.Alarm or SkipReason.QuotaGuard;
+                    break;
+                case SkipReason.Alarm:
+                    // The member still reports the alarm, which confirms a rejection that the alarm caused.
+                    HoldBack(keepResult: _last is { Failure: FailureReason.NoSpace or FailureReason.Corrupt });
+                    break;
+                case SkipReason.QuotaGuard:
+                    HoldBack(keepResult: false);
+                    break;
+            }
         }
 
         publish(new ProbeEvent.Skipped(operation, reason));
@@ -159,10 +183,12 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     {
         lock (_lock)
         {
+            DropExpired();
             return new OperationSnapshot(operation, _last, _lastSuccessAtUtc, GetInFlightDuration())
             {
                 LiveState = this,
-                IsFirstTickComplete = _last is not null || _isExempt,
+                IsFirstTickComplete = _isFirstTickComplete,
+                IsOverdue = _isOverdue,
                 LastSuccessAt = _lastSuccessAt,
                 RecentTicks = _recentTicks,
             };
@@ -170,13 +196,16 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     }
 
     /// <summary>Stores a result. Returns whether its outcome (success or failure reason) differs from the previous one.</summary>
-    private bool Record(ProbeResult result)
+    private bool Record(ProbeResult result, bool keepInFlight)
     {
         lock (_lock)
         {
-            _inFlightSince = null;
-            var changed = _last is { } last ? last.Failure != result.Failure : !result.Succeeded;
+            DropExpired();
+            _inFlightSince = keepInFlight ? _inFlightSince : null;
+            var changed = _lastFailure != result.Failure;
             _last = result;
+            _lastFailure = result.Failure;
+            Confirm();
 
             // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.
             _recent.EnqueueBounded(result with { Response = null }, MaxRecentResults);
@@ -195,7 +224,58 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    private void AddTick(TickRecord tick) => _recentTicks = [.. _recentTicks.AsSpan(_recentTicks.Length < MaxRecentTicks ? 0 : 1), tick];
+    private void DiscardAttempt(Instant startedAt, bool keepInFlight)
+    {
+        lock (_lock)
+        {
+            _inFlightSince = keepInFlight ? _inFlightSince : null;
+            if (_confirmedAt is { } confirmedAt && expiry.HasExpiredDespitePauses(confirmedAt, startedAt))
+            {
+                MarkOverdue();
+                _recentTicks = [];
+            }
+        }
+    }
+
+    /// <summary>Records that an attempt was deliberately not made.</summary>
+    private void HoldBack(bool keepResult)
+    {
+        _last = keepResult ? _last : null;
+        Confirm();
+    }
+
+    private void Confirm()
+    {
+        _confirmedAt = time.Now();
+        _isOverdue = false;
+        _isFirstTickComplete = true;
+    }
+
+    private void DropExpired()
+    {
+        if (!_isOverdue && _confirmedAt is { } confirmedAt && expiry.HasExpired(confirmedAt))
+        {
+            MarkOverdue();
+        }
+
+        // Ticks expire separately, because a blocked attempt produces no result but keeps adding skipped ticks.
+        if (_recentTicks.Length > 0 && expiry.HasExpired(_lastTickAt))
+        {
+            _recentTicks = [];
+        }
+    }
+
+    private void MarkOverdue()
+    {
+        _last = null;
+        _isOverdue = true;
+    }
+
+    private void AddTick(TickRecord tick)
+    {
+        _recentTicks = [.. _recentTicks.AsSpan(_recentTicks.Length < MaxRecentTicks ? 0 : 1), tick];
+        _lastTickAt = time.Now();
+    }
 
     private static TickOutcome GetOutcome(FailureReason? failure) => failure switch
     {

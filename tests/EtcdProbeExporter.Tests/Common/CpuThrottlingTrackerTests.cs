@@ -46,7 +46,7 @@ public sealed class CpuThrottlingTrackerTests
         var events = new List<ProbeEvent>();
         var throttled = TimeSpan.Zero;
         var probe = new ScheduledProbe(
-            new OperationState(ProbeOperation.Put, events.Add, _time, _pauses),
+            new OperationState(ProbeOperation.Put, events.Add, new ResultExpiry(TimeSpan.FromHours(1), _time, _pauses), _time, _pauses),
             new TickPace(TimeSpan.FromSeconds(1), 0),
             TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),
             _time,

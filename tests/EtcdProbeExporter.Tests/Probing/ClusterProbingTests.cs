@@ -50,6 +50,14 @@ public sealed class ClusterProbingTests
         ClusterProber.IsWritable([], Now - Window, [SkipReason.Alarm]).Should().BeNull("writes are disabled");
     }
 
+    [Fact]
+    public void Writable_stays_false_during_an_alarm_after_the_last_result_is_dropped() =>
+        ClusterProber.IsWritable([CreatePutSnapshot(null, -60) with { Last = null }], Now - Window, [SkipReason.Alarm]).Should().BeFalse();
+
+    [Fact]
+    public void Writable_is_null_if_the_only_success_has_expired() =>
+        IsWritable(CreatePutSnapshot(null, -1) with { Last = null, IsOverdue = true }).Should().BeNull();
+
     [Theory]
     [InlineData(1)]
     [InlineData(-1)]
@@ -57,7 +65,7 @@ public sealed class ClusterProbingTests
     {
         var time = new AdjustableWallClock();
         var pauses = new PauseDetector(time);
-        var state = new OperationState(ProbeOperation.Put, static _ => { }, time, pauses);
+        var state = new OperationState(ProbeOperation.Put, static _ => { }, new ResultExpiry(Window, time, pauses), time, pauses);
         state.End(new ProbeResult(), time.Now(), time.Now());
 
         time.Step = TimeSpan.FromDays(days);

@@ -25,7 +25,8 @@ public sealed class RequestLatencyTests
         });
         using var connection = new GrpcConnection(server.Address, null, TimeSpan.FromSeconds(30), _ => { }, time);
         var pauses = new PauseDetector(time);
-        var state = new OperationState(ProbeOperation.GetLocal, _ => { }, time, pauses);
+        var state =
+            new OperationState(ProbeOperation.GetLocal, _ => { }, new ResultExpiry(TimeSpan.FromHours(1), time, pauses), time, pauses);
         var probe = new ScheduledProbe(
             state,
             new TickPace(TimeSpan.FromSeconds(1), 0),

@@ -266,7 +266,7 @@ public sealed class ScheduledProbeTests : IDisposable
     }
 
     private ScheduledProbe CreateProbe() => new(
-        new OperationState(ProbeOperation.Put, _events.Add, _time, _pauses),
+        new OperationState(ProbeOperation.Put, _events.Add, new ResultExpiry(TimeSpan.FromHours(1), _time, _pauses), _time, _pauses),
         new TickPace(Interval, 0.5),
         TestDependencies.CreateErrorBoundary(_errors),
         _time,

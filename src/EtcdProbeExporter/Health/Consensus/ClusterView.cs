@@ -225,18 +225,19 @@ internal sealed record ClusterView
         context.IsWritable == true
             && LeaderVotes.GetMaxVoteCount(voterSamples, context.ClaimedSince) + CountVotersWithoutStatus(voterSamples, voters) > 0;
 
-    /// <summary>Counts the voting members that respond but do not report their status.</summary>
+    /// <summary>Counts the voting members that respond but do not report their status, or whose results have expired.</summary>
     private static int CountVotersWithoutStatus(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters) =>
-        voters?.Count(v => v.IsResponding && voterSamples.TrueForAll(s => s.Status.MemberId != v.Member.Id))
+        voters?.Count(v => (v.IsResponding || v.HasExpiredResults) && voterSamples.TrueForAll(s => s.Status.MemberId != v.Member.Id))
             ?? (voterSamples.Count == 0 ? 1 : 0);
 
     /// <summary>
-    /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed. Acknowledged
-    /// writes prove that a quorum exists, so the result is then at least zero, however the members look to the exporter.
+    /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed or its
+    /// results have expired. Acknowledged writes prove that a quorum exists, so the result is then at least zero, however the members look
+    /// to the exporter.
     /// </summary>
     private static int? GetFailureTolerance(IReadOnlyList<Voter>? voters, bool hasEffectiveLeader, bool? isWritable)
     {
-        if (voters is null || voters.Any(v => !v.IsKnown))
+        if (voters is null || voters.Any(v => !v.IsKnown || v.HasExpiredResults))
         {
             return null;
         }

@@ -28,11 +28,14 @@ internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
     private int _consecutiveTimeouts;
-    private volatile bool _isDropped;
-    private volatile bool _isKnown; // Written last, because evaluations read both flags on other threads.
+    private volatile Outcome? _latest;
 
-    /// <summary>Whether large values time out while small values succeed, or null if that is not known yet.</summary>
-    public bool? AreDropped => _isKnown ? _isDropped : null;
+    /// <summary>Whether large values time out while small values succeed, or null if that is not currently known.</summary>
+    public bool? AreDropped =>
+        _latest is { } latest && !endpoint.Expiry.HasExpired(latest.RecordedAt, OutcomeLifetime) ? latest.IsDropped : null;
+
+    /// <summary>The time for three attempts, because some are inconclusive. Each waits for the rate limit and then for its tick.</summary>
+    private TimeSpan OutcomeLifetime => (MinInterval + (_cluster.Probe.Interval * _cluster.Probe.LargeValueEvery)) * 3;
 
     public void AddResults(OptionalProbeResults results) => results.AreLargeValuesDropped = AreDropped;
 
@@ -79,11 +82,12 @@ internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult
         _consecutiveTimeouts = isDropped ? _consecutiveTimeouts + 1 : 0;
         if (_consecutiveTimeouts >= FailureThreshold || lastResult.Succeeded)
         {
-            _isDropped = !lastResult.Succeeded;
-            _isKnown = true;
+            _latest = new Outcome(IsDropped: !lastResult.Succeeded, _cluster.Time.Now());
         }
 
         _nextAttemptAt = isDropped ? Instant.Origin : _cluster.Time.Now() + MinInterval;
         return isWritten ? putResult : null;
     }
+
+    private sealed record Outcome(bool IsDropped, Instant RecordedAt);
 }

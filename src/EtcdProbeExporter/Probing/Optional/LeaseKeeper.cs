@@ -33,6 +33,9 @@ internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration opti
     /// <summary>How long the abandoned lease has been known to be overdue, or null if it is gone or not yet due to expire.</summary>
     public TimeSpan? OverdueDuration => time.Now() - _anomalies.OverdueSince;
 
+    /// <summary>When the abandoned lease was last seen to be overdue. It is checked only after successful keep-alives.</summary>
+    public Instant OverdueConfirmedAt => _anomalies.OverdueConfirmedAt;
+
     /// <summary>
     /// Returns the TTL to request, which is long enough for three keep-alive attempts. With a TTL below five minutes, etcd writes no lease
     /// checkpoints to the WAL (etcd server/lease/lessor.go: defaultLeaseCheckpointInterval).
@@ -167,7 +170,7 @@ internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration opti
         }
         else
         {
-            _anomalies = _anomalies with { OverdueSince = _anomalies.OverdueSince ?? time.Now() };
+            _anomalies = _anomalies with { OverdueSince = _anomalies.OverdueSince ?? time.Now(), OverdueConfirmedAt = time.Now() };
         }
     }
 
@@ -180,5 +183,5 @@ internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration opti
 
     /// <param name="ExpiredEarlyAt">When a lease was found to be gone before its TTL had elapsed.</param>
     /// <param name="OverdueSince">When the abandoned lease was first found to be overdue.</param>
-    private sealed record LeaseAnomalies(Instant? ExpiredEarlyAt, Instant? OverdueSince);
+    private sealed record LeaseAnomalies(Instant? ExpiredEarlyAt, Instant? OverdueSince, Instant OverdueConfirmedAt = default);
 }

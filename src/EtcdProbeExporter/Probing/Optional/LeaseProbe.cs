@@ -32,7 +32,8 @@ internal sealed class LeaseProbe : IOptionalProbe
     {
         if (_endpoint.IsKnownMember && _endpoint.Unsupported.IsSupported(ProbeOperation.Lease))
         {
-            results.Lease = new LeaseSnapshot(_keepAlives.State.GetSnapshot(), _keeper.TimeSinceEarlyExpiry, _keeper.OverdueDuration);
+            var overdueDuration = _endpoint.Expiry.HasExpired(_keeper.OverdueConfirmedAt) ? null : _keeper.OverdueDuration;
+            results.Lease = new LeaseSnapshot(_keepAlives.State.GetSnapshot(), _keeper.TimeSinceEarlyExpiry, overdueDuration);
         }
     }
 

@@ -20,7 +20,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     private const int FailureThreshold = 3;
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
-    private volatile GrpcFailure? _error;
+    private volatile ConfirmedFailure? _failure;
     private int _consecutiveFailures;
     private int _credentialsVersion = endpoint.Cluster.Credentials.Version;
 
@@ -29,7 +29,8 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
         + (CheckInterval * (1 + TickSchedule.ComputePhase($"{endpoint.Address.Label} new connections")));
 
     /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
-    public GrpcFailure? Error => _error;
+    public GrpcFailure? Error =>
+        _failure is { } failure && !endpoint.Expiry.HasExpired(failure.RecordedAt, CheckInterval) ? failure.Error : null;
 
     /// <summary>
     /// Whether an attempt is due. A credential change also makes one due, because the existing connection does not reveal that the new
@@ -63,7 +64,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
         var isAccepted = response.IsOk || response.Failure.Kind == GrpcFailureKind.Status; // An error status is also a response.
         var isBlocked = !isAccepted && IsExistingConnectionResponsive(startedAt);
         _consecutiveFailures = isBlocked ? _consecutiveFailures + 1 : 0;
-        _error = _consecutiveFailures >= FailureThreshold ? response.Failure : null;
+        _failure = _consecutiveFailures >= FailureThreshold ? new ConfirmedFailure(response.Failure!, _cluster.Time.Now()) : null;
         return isBlocked ? RetryInterval : CheckInterval;
     }
 
@@ -74,4 +75,6 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     private bool IsExistingConnectionResponsive(Instant startedAt) =>
         endpoint.Member.MemberList is { UnresponsiveSince: null, ReceivedAt: { } receivedAt }
         && receivedAt >= startedAt - (MemberListProbe.GetPollInterval(_cluster.Probe.Interval) * 2);
+
+    private sealed record ConfirmedFailure(GrpcFailure Error, Instant RecordedAt);
 }

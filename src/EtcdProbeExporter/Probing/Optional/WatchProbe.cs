@@ -81,7 +81,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
             if (arrivedAt is null)
             {
                 _expected[revision] = sentAt;
-                _state.Begin(sentAt);
+                UpdateInFlight();
             }
         }
 
@@ -103,6 +103,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
                 return;
             }
 
+            UpdateInFlight();
             result = _streamFailure ?? ProbeResult.Failed(
                 FailureReason.Timeout, $"no watch event within {_options.Timeout.TotalSeconds:0.###}s");
         }
@@ -113,7 +114,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     // The stream's read loop calls this, so an exception must not propagate. An event can appear to precede its put only if the clock was
     // changed in between.
     private void RecordResult(Instant sentAt, Instant endedAt, ProbeResult result) =>
-        _errorBoundary.Run(() => _state.End(result, sentAt, endedAt >= sentAt ? endedAt : _time.Now()));
+        _errorBoundary.Run(() => _state.End(result, sentAt, endedAt >= sentAt ? endedAt : _time.Now(), keepInFlight: true));
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
@@ -200,6 +201,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
                 _nextRevision = Math.Max(_nextRevision, revision + 1);
                 if (_expected.Remove(revision, out var sentAt))
                 {
+                    UpdateInFlight();
                     delivered.Add(sentAt);
                     continue;
                 }
@@ -218,8 +220,20 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
         foreach (var earlier in _expected.Keys.Where(expected => expected < revision).ToList())
         {
             _expected.Remove(earlier);
-            _state.Abandon();
+            UpdateInFlight();
         }
+    }
+
+    /// <summary>Reports the oldest expected event as in flight. Several can be pending if the timeout exceeds the interval.</summary>
+    private void UpdateInFlight()
+    {
+        if (_expected.Count == 0)
+        {
+            _state.Abandon();
+            return;
+        }
+
+        _state.Begin(_expected.Values.Min());
     }
 
     /// <summary>Returns when the event arrived, or null if it has not. An event can arrive before its put is acknowledged.</summary>

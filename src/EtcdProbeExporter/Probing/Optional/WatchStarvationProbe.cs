@@ -30,6 +30,7 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
     private const int MaxReadsPerReader = 50; // Small responses do not delay the watch, however many there are.
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MeasurementLifetime = CheckInterval * 5; // Some measurements are inconclusive.
     private static readonly TimeSpan ReadDuration = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RecheckDelay = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
@@ -41,16 +42,17 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
     private int _pageSize = 500; // The page size that kubectl uses. It is halved if a response exceeds the message size limit.
     private bool _wasStarved;
     private string? _readError;
-    private long _delayTicks = -1; // In TimeSpan ticks, so that evaluations can read it atomically on other threads.
+    private volatile Measurement? _latest;
 
     public void AddLoops(LoopGroup loops) => loops.AddRecurring(
         endpoint.CreateErrorBoundary(ExporterComponent.Watch, "watch probe under read load"),
         CheckAsync,
         initialDelay: CheckInterval * TickSchedule.ComputePhase(endpoint.Address.Label)); // Staggers the members of a cluster.
 
-    /// <summary>Adds the longest watch delay in the latest confirmed measurement, if there is one.</summary>
+    /// <summary>Adds the longest watch delay in the latest confirmed measurement, unless it has expired.</summary>
     public void AddResults(OptionalProbeResults results) =>
-        results.WatchDelayUnderLoad = Volatile.Read(ref _delayTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
+        results.WatchDelayUnderLoad =
+            _latest is { } latest && !endpoint.Expiry.HasExpired(latest.TakenAt, MeasurementLifetime) ? latest.Delay : null;
 
     /// <summary>
     /// Returns the exclusive range end for a key prefix. If there is none, returns a NUL byte, which etcd interprets as the end of the
@@ -85,13 +87,13 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
     /// Records a measurement and returns whether it is confirmed. A high delay must occur twice in a row, because a load spike can cause
     /// one.
     /// </summary>
-    private bool TryConfirm(TimeSpan latest)
+    internal bool TryConfirm(TimeSpan latest)
     {
         var isConfirmed = latest < StarvationThreshold || _wasStarved;
         _wasStarved = latest >= StarvationThreshold;
         if (isConfirmed)
         {
-            Volatile.Write(ref _delayTicks, latest.Ticks);
+            _latest = new Measurement(latest, _cluster.Time.Now());
         }
 
         return isConfirmed;
@@ -196,6 +198,8 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
 
         return maxDelay;
     }
+
+    private sealed record Measurement(TimeSpan Delay, Instant TakenAt);
 
     private static partial class Log
     {

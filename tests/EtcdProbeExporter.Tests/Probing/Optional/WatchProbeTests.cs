@@ -95,6 +95,42 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         _results.Select(r => r.Succeeded).Should().Equal(false, true);
     }
 
+    [Fact]
+    public async Task In_flight_age_is_that_of_the_oldest_pending_event()
+    {
+        SendResponse(created: true, revision: 39);
+        SendResponse(created: false, revision: 40, @event: 40);
+        Expect(40);
+        await Condition.EventuallyAsync(() => _results.Count == 1, "the watch is open");
+        for (var revision = 41; revision <= 43; revision++)
+        {
+            Expect(revision);
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        GetInFlightSeconds().Should().Be(3);
+        _probe.Expire(41);
+        GetInFlightSeconds().Should().Be(2);
+        SendResponse(created: false, revision: 42, @event: 42);
+        await Condition.EventuallyAsync(() => _results.Count == 3, "event 42 arrives");
+        GetInFlightSeconds().Should().Be(1);
+        _probe.Expire(43);
+        GetInFlightSeconds().Should().Be(0);
+    }
+
+    [Fact]
+    public void Result_expires_while_no_cluster_put_is_acknowledged()
+    {
+        Expect(41);
+        _probe.Expire(41);
+        GetSnapshot().Last.Should().NotBeNull();
+
+        _time.Advance(TimeSpan.FromMinutes(1));
+
+        GetSnapshot().Last.Should().BeNull();
+        GetSnapshot().RecentTicks.Should().BeEmpty();
+    }
+
     public async Task DisposeAsync()
     {
         await _stop.CancelAsync();
@@ -102,6 +138,15 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     }
 
     public void Dispose() => _stop.Dispose();
+
+    private OperationSnapshot GetSnapshot()
+    {
+        var results = new OptionalProbeResults();
+        _probe.AddResults(results);
+        return results.Watch!;
+    }
+
+    private double GetInFlightSeconds() => GetSnapshot().CurrentInFlightDuration.TotalSeconds;
 
     private void Expect(long revision) => _probe.Expect(revision, _time.Now());
 

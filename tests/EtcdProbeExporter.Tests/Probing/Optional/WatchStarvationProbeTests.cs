@@ -1,6 +1,8 @@
 using System.Globalization;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Alerting;
+using EtcdProbeExporter.Tests.Common;
 using Google.Protobuf;
 
 namespace EtcdProbeExporter.Tests.Probing.Optional;
@@ -17,6 +19,24 @@ public sealed class WatchStarvationProbeTests
     public void Starvation_threshold_matches_the_alert_rule() =>
         RuleFiles.Alerts.Single(a => a.Alert == "EtcdWatchStarved").Expression.Should()
             .Contain(string.Create(CultureInfo.InvariantCulture, $"_seconds >= {WatchStarvationProbe.StarvationThreshold.TotalSeconds})"));
+
+    [Theory]
+    [InlineData(2, true)]
+    [InlineData(6, false)]
+    public void Measurement_expires_if_it_is_not_replaced(int minutes, bool isReported)
+    {
+        var time = new ManualTimeProvider();
+        var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { ReadBesideWatch = "/registry/" } };
+        using var endpoint = TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(configuration, time));
+        var probe = new WatchStarvationProbe(endpoint);
+        var results = new OptionalProbeResults();
+        probe.TryConfirm(TimeSpan.FromMilliseconds(5));
+
+        time.Advance(TimeSpan.FromMinutes(minutes));
+        probe.AddResults(results);
+
+        results.WatchDelayUnderLoad.HasValue.Should().Be(isReported);
+    }
 
     [Fact]
     public void Prefix_range_end_drops_trailing_0xFF_bytes()
