@@ -19,6 +19,7 @@ internal sealed class ClusterInstruments : IDisposable
     private SeriesSet<ProbeEvent>? _probeSeries; // Null after the cluster is removed.
     private SeriesSet<ClusterState>? _stateSeries;
     private ClusterState? _pendingState; // The latest state, if it has not been applied to the series yet.
+    private ClusterSnapshot? _appliedSnapshot; // The source of the current gauge values, or null if there are none.
     private Action<FeatureSeries>? _pendingFeatureUpdate;
     private List<Action>? _deferredUpdates = []; // Null once this instance is active or disposed.
 
@@ -106,6 +107,11 @@ internal sealed class ClusterInstruments : IDisposable
             ApplyState(state);
         }
 
+        if (_appliedSnapshot is { IsExpired: true })
+        {
+            ExpireGauges();
+        }
+
         if (!TryRun(RefreshEndpoints))
         {
             RemoveStateSeries();
@@ -127,6 +133,7 @@ internal sealed class ClusterInstruments : IDisposable
         _probeSeries = null;
         _stateSeries = null;
         _pendingState = null;
+        _appliedSnapshot = null;
         _pendingFeatureUpdate = null;
     }
 
@@ -145,6 +152,7 @@ internal sealed class ClusterInstruments : IDisposable
 
     private void UpdateCoreSeries(ClusterState state)
     {
+        _appliedSnapshot = state.Probes;
         _stateSeries!.Update(state);
         foreach (var endpoint in state.Endpoints)
         {
@@ -171,6 +179,18 @@ internal sealed class ClusterInstruments : IDisposable
         foreach (var endpoint in _endpoints.Values)
         {
             endpoint.RemoveStateSeries();
+        }
+    }
+
+    /// <summary>Removes the gauges after evaluations have stopped, because their last values would look current.</summary>
+    private void ExpireGauges()
+    {
+        _appliedSnapshot = null;
+        _stateSeries!.ExpireGauges();
+        _featureSeries.ExpireGauges();
+        foreach (var endpoint in _endpoints.Values)
+        {
+            endpoint.ExpireGauges();
         }
     }
 
@@ -220,6 +240,8 @@ internal sealed class ClusterInstruments : IDisposable
                 _inFlightSeries.Update(latest);
             }
         }
+
+        public void ExpireGauges() => _stateSeries.ExpireGauges(); // The in-flight ages are live, so they remain.
 
         public void Remove()
         {

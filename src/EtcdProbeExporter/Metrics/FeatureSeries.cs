@@ -29,6 +29,14 @@ internal sealed class FeatureSeries(MetricRegistry registry, string cluster, Fun
         }
     }
 
+    public void ExpireGauges()
+    {
+        foreach (var series in _series.Values)
+        {
+            series.ExpireGauges();
+        }
+    }
+
     public void RemoveAll()
     {
         foreach (var series in _series.Values)

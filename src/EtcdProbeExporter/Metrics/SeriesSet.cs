@@ -55,6 +55,18 @@ internal sealed class SeriesSet<T> : ISeriesSet
         }
     }
 
+    /// <inheritdoc/>
+    public void ExpireGauges()
+    {
+        for (_metricIndex = 0; _metricIndex < _metrics.Length; _metricIndex++)
+        {
+            if (_metrics[_metricIndex].Definition is { Type: MetricType.Gauge, NeverExpires: false })
+            {
+                Truncate(0);
+            }
+        }
+    }
+
     private void RecordSample(double? value, ReadOnlySpan<string> labels)
     {
         var index = FindOrAddSeries(labels, startIndex: 0);
@@ -119,4 +131,7 @@ internal sealed class SeriesSet<T> : ISeriesSet
 internal interface ISeriesSet
 {
     void Remove();
+
+    /// <summary>Removes the gauges until the next update. Counters keep their values.</summary>
+    void ExpireGauges();
 }

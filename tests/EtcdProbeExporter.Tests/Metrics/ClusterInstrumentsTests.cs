@@ -221,6 +221,44 @@ public sealed class ClusterInstrumentsTests : IDisposable
     }
 
     [Fact]
+    public async Task Gauges_are_absent_while_evaluations_have_stopped()
+    {
+        var time = new ManualTimeProvider();
+        var expiry = new ResultExpiry(TimeSpan.FromSeconds(15), time, new PauseDetector(time));
+        var feature = new MetricTable<int>(Label.Cluster).After("etcd_probe_cluster_writable")
+            .Gauge("etcd_probe_test_feature", "A feature's gauge.", value => value);
+        var metrics = TestDependencies.CreateMetrics(feature.Definitions);
+        using var instruments = new ClusterInstruments(metrics, new ClusterConfiguration { Name = "prod", Endpoints = Endpoints });
+        instruments.OnProbeEvent(Endpoints[0], new ProbeEvent.ProbingStarted([], Endpoints[0]));
+        Evaluate();
+        var before = await ScrapeAsync();
+        before.Should().Contain(["etcd_probe_cluster_writable", "etcd_probe_success", "etcd_probe_test_feature"]);
+
+        time.Advance(TimeSpan.FromSeconds(16));
+
+        var gauges = MetricsCollector.GetDefinitions(feature.Definitions).Where(d => d.Type == MetricType.Gauge).Select(d => d.Name);
+        (await ScrapeAsync()).Should()
+            .BeEquivalentTo([.. before.Except(gauges), "etcd_probe_endpoint_configured", "etcd_probe_in_flight_seconds"]);
+        Evaluate();
+        (await ScrapeAsync()).Should().BeEquivalentTo(before);
+
+        void Evaluate()
+        {
+            var state = TestClusters.HungLeader();
+            instruments.Update(
+                state with { Probes = state.Probes with { TakenAt = time.Now(), Expiry = expiry } }, f => f.UpdateCluster(feature, 1));
+        }
+
+        async Task<List<string>> ScrapeAsync()
+        {
+            instruments.Refresh();
+            var series = (await metrics.Registry.GetSeriesAsync()).Keys;
+            return [.. series.Where(k => k.Contains("etcd_cluster=prod", StringComparison.Ordinal)).Select(k => k.Split('{')[0])
+                .Distinct()];
+        }
+    }
+
+    [Fact]
     public void Duration_histograms_have_the_documented_bounds() =>
         EndpointMetrics.DurationBounds.Should().Contain([0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]);
 
