@@ -93,10 +93,12 @@ internal sealed class EndpointContext : IDisposable
             Timetable.GetPace(Position, operation),
             CreateErrorBoundary(ExporterComponent.Probe, operation.Label()),
             Cluster.Time,
-            Cluster.Pauses,
-            execute,
-            shouldRun,
-            getSkipReason);
+            Cluster.Pauses)
+        {
+            Execute = execute,
+            ShouldRun = shouldRun,
+            GetSkipReason = getSkipReason,
+        };
 
     public ErrorBoundary CreateErrorBoundary(ExporterComponent component, string description) =>
         Cluster.CreateErrorBoundary(component, $"{description}, endpoint {Address.Label}");

@@ -170,12 +170,14 @@ internal sealed partial class FailoverProber
         timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
         CreateBoundary(ExporterComponent.Probe, operation.Label()),
         _time,
-        _cluster.Pauses,
-        execute: (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
-        shouldRun: () => ShouldProbe(operation),
-        getSkipReason: tick => operation == ProbeOperation.Put
+        _cluster.Pauses)
+    {
+        Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
+        ShouldRun = () => ShouldProbe(operation),
+        GetSkipReason = tick => operation == ProbeOperation.Put
             ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null)
-            : null);
+            : null,
+    };
 
     private ErrorBoundary CreateBoundary(ExporterComponent component, string description) =>
         _cluster.CreateErrorBoundary(component, $"cluster probe {description}");

@@ -6,24 +6,23 @@ namespace EtcdProbeExporter.Probing;
 /// Runs one operation on a fixed schedule and records the results in <see cref="State"/>. The class knows nothing about etcd: its owner
 /// supplies the delegates.
 /// </summary>
-/// <param name="execute">
-/// Performs one attempt. Any exception, except cancellation through the supplied token, is recorded with the failure reason
-/// <c>internal</c>.
-/// </param>
-/// <param name="shouldRun">
-/// Returns whether the operation currently applies. If it does not, the tick counts as neither started nor skipped.
-/// </param>
-/// <param name="getSkipReason">Returns the reason to skip a tick, or null to run it.</param>
 internal sealed class ScheduledProbe(
-    OperationState state,
-    TickPace pace,
-    ErrorBoundary errorBoundary,
-    TimeProvider time,
-    PauseDetector pauses,
-    Func<Tick, CancellationToken, Task<ProbeResult>> execute,
-    Func<bool>? shouldRun = null,
-    Func<Tick, SkipReason?>? getSkipReason = null)
+    OperationState state, TickPace pace, ErrorBoundary errorBoundary, TimeProvider time, PauseDetector pauses)
 {
+    /// <summary>
+    /// Performs one attempt. Any exception, except cancellation through the supplied token, is recorded with the failure reason
+    /// <c>internal</c>.
+    /// </summary>
+    public required Func<Tick, CancellationToken, Task<ProbeResult>> Execute { private get; init; }
+
+    /// <summary>
+    /// Returns whether the operation currently applies. If it does not, the tick counts as neither started nor skipped.
+    /// </summary>
+    public Func<bool>? ShouldRun { private get; init; }
+
+    /// <summary>Returns the reason to skip a tick, or null to run it.</summary>
+    public Func<Tick, SkipReason?>? GetSkipReason { private get; init; }
+
     /// <summary>The results so far.</summary>
     public OperationState State => state;
 
@@ -41,13 +40,13 @@ internal sealed class ScheduledProbe(
     /// <summary>Runs one tick. Calls must not overlap.</summary>
     internal async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
     {
-        if (shouldRun is not null && !shouldRun())
+        if (ShouldRun is not null && !ShouldRun())
         {
             state.MarkNotApplicable();
             return;
         }
 
-        if (getSkipReason?.Invoke(tick) is { } reason)
+        if (GetSkipReason?.Invoke(tick) is { } reason)
         {
             state.Skip(reason);
             return;
@@ -58,7 +57,7 @@ internal sealed class ScheduledProbe(
         ProbeResult result;
         try
         {
-            result = await execute(tick, cancellationToken);
+            result = await Execute(tick, cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

@@ -50,14 +50,16 @@ public sealed class CpuThrottlingTrackerTests
             new TickPace(TimeSpan.FromSeconds(1), 0),
             TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),
             _time,
-            _pauses,
-            execute: (_, _) =>
+            _pauses)
+        {
+            Execute = (_, _) =>
             {
                 var sentAt = _time.Now();
                 _time.Advance(TimeSpan.FromMilliseconds(90));
                 _counter += throttled;
                 return Task.FromResult(new ProbeResult { SentAt = sentAt, Duration = _time.Now() - sentAt });
-            });
+            },
+        };
 
         await probe.ProbeNowAsync(0, CancellationToken.None);
         throttled = TimeSpan.FromMilliseconds(80);

@@ -32,10 +32,12 @@ public sealed class RequestLatencyTests
             new TickPace(TimeSpan.FromSeconds(1), 0),
             TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),
             time,
-            pauses,
-            execute: async (_, token) => ProbeResult.From(
+            pauses)
+        {
+            Execute = async (_, token) => ProbeResult.From(
                 await connection.UnaryAsync(CallWithDelays, new RangeRequest(), TimeSpan.FromSeconds(5), null, token),
-                response => response.Header));
+                response => response.Header),
+        };
 
         for (var tick = 0; tick < 10; tick++)
         {

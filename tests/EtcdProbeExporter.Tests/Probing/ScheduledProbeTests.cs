@@ -270,10 +270,12 @@ public sealed class ScheduledProbeTests : IDisposable
         new TickPace(Interval, 0.5),
         TestDependencies.CreateErrorBoundary(_errors),
         _time,
-        _pauses,
-        execute: (_, _) => _pendingResult.Task,
-        shouldRun: () => _shouldRun,
-        getSkipReason: _ => _skipReason);
+        _pauses)
+    {
+        Execute = (_, _) => _pendingResult.Task,
+        ShouldRun = () => _shouldRun,
+        GetSkipReason = _ => _skipReason,
+    };
 
     /// <summary>Advances the clock to half a second after the next tick.</summary>
     private async Task AdvanceToNextTickAsync()
