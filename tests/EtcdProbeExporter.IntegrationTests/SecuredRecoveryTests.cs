@@ -56,7 +56,8 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     private static Task<Scrape> AllHealthyAsync(EtcdCluster etcd, ExporterProcess exporter) =>
         exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
 
-    private static Task EtcdctlEventuallyAsync(EtcdCluster etcd, EtcdMember member, string[] arguments) => Condition.EventuallyAsync(
+    private static async Task EtcdctlEventuallyAsync(
+        EtcdCluster etcd, EtcdMember member, string[] arguments) => await Condition.EventuallyAsync(
         async () =>
         {
             try

@@ -68,8 +68,10 @@ internal sealed class MonitoredCluster : IDisposable
     /// <summary>Whether the cluster has been probed, with this configuration or an earlier one.</summary>
     public bool IsReady => _wasPredecessorReady || Monitor.IsFirstRoundComplete;
 
-    /// <summary>The latest report. After an internal error, it reports that error instead of earlier results.</summary>
-    public ClusterReport Latest => _predecessor?.Latest ?? _latest!;
+    /// <summary>
+    /// The latest report. After an internal error, or if evaluations have stopped, it reports an error instead of earlier results.
+    /// </summary>
+    public ClusterReport Latest => _predecessor?.Latest ?? (_latest!.State.Probes.IsExpired ? CreateEvaluationErrorReport() : _latest);
 
     public void Start()
     {
@@ -140,7 +142,7 @@ internal sealed class MonitoredCluster : IDisposable
 
     private void OnEvaluationFailed()
     {
-        if (_initialState is not { } unknown)
+        if (_initialState is null)
         {
             return; // The constructor is failing.
         }
@@ -148,10 +150,13 @@ internal sealed class MonitoredCluster : IDisposable
         Publish(() =>
         {
             _instruments.ClearState();
-            return ClusterReport.ForInternalError(
-                unknown with { Probes = unknown.Probes with { TakenAtUtc = Monitor.Latest.TakenAt } }, "evaluate");
+            return CreateEvaluationErrorReport();
         });
     }
+
+    /// <summary>Creates a report in which everything about the cluster is unknown.</summary>
+    private ClusterReport CreateEvaluationErrorReport() => ClusterReport.ForInternalError(
+        _initialState! with { Probes = _initialState.Probes with { TakenAtUtc = Monitor.Latest.TakenAt } }, "evaluate");
 
     /// <summary>Publishes the result of an evaluation, and takes over from the predecessor if there is one.</summary>
     /// <param name="update">Updates the metrics and returns the report.</param>

@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Http;
 namespace EtcdProbeExporter.Tests.Etcd;
 
 /// <summary>Tests recovery when a server responds to some requests, but reads hang because of the token or the connection.</summary>
-public sealed class ConnectionRecoveryTests : IAsyncLifetime
+public sealed class ConnectionRecoveryTests : IAsyncLifetime, IDisposable
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
     private static readonly ByteString Key = ByteString.CopyFromUtf8("key");
@@ -41,9 +41,10 @@ public sealed class ConnectionRecoveryTests : IAsyncLifetime
         (await GetAsync()).IsOk.Should().BeTrue();
     }
 
+    public void Dispose() => _connection.Dispose();
+
     public async Task DisposeAsync()
     {
-        _connection.Dispose();
         await _server.DisposeAsync();
     }
 

@@ -57,6 +57,21 @@ public sealed class MonitoredClusterTests : IDisposable
             .Be(0, "the counter restarts");
     }
 
+    [Fact]
+    public void Report_shows_an_internal_error_when_evaluations_have_stopped()
+    {
+        var time = new ManualTimeProvider();
+        using var cluster = new MonitoredCluster(
+            TestDependencies.CreateClusterContext(Cluster, time), _metrics, new HistoryStore(time, null));
+        var evaluated = cluster.Latest;
+
+        time.Advance(TimeSpan.FromSeconds(10));
+        cluster.Latest.Should().BeSameAs(evaluated);
+        time.Advance(TimeSpan.FromSeconds(10));
+
+        cluster.Latest.Diagnosis.Findings.Should().ContainSingle().Which.Text.Should().Contain("failed to evaluate this cluster");
+    }
+
     public void Dispose()
     {
         _cluster.Dispose();

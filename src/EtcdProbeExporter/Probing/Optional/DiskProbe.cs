@@ -78,7 +78,7 @@ internal sealed partial class DiskProbe(
         // Wait without a timeout, so that at most one write is ever blocked on a hung disk.
         var ((duration, error), space) = await writeTask.WaitAsync(stopping);
         Volatile.Write(ref _writeStartedAt, 0);
-        _snapshot = _snapshot with { Space = space ?? _snapshot.Space };
+        _snapshot = _snapshot with { Space = space };
         if (error is null)
         {
             RecordSuccess(duration);
@@ -165,6 +165,6 @@ internal sealed record DiskSnapshot(
     /// <summary>The error of the latest write, or null if it succeeded.</summary>
     public string? Error { get; init; }
 
-    /// <summary>The disk space, or null if it is not known yet.</summary>
+    /// <summary>The disk space, or null if the latest attempt to read it failed.</summary>
     public DiskSpace? Space { get; init; }
 }

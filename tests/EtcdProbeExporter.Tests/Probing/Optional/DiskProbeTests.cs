@@ -44,6 +44,18 @@ public sealed class DiskProbeTests : IDisposable
         await Condition.EventuallyAsync(() => probe.Current is { RecentDurations.Count: > 0, Error: null }, "a write succeeds");
     }
 
+    [Fact]
+    public async Task Disk_space_is_unknown_after_the_directory_disappears()
+    {
+        var directory = Directory.CreateDirectory(Path.Combine(_directory, "mount")).FullName;
+        await using var probe = Start(directory);
+        await Condition.EventuallyAsync(() => probe.Current.Space is not null, "the disk space is known");
+
+        Directory.Move(directory, directory + ".moved");
+
+        await Condition.EventuallyAsync(() => probe.Current.Space is null, "the old disk space is dropped");
+    }
+
     private DiskProbe Start(string directory)
     {
         var disk = new DiskConfiguration { Path = directory, Interval = TimeSpan.FromMilliseconds(10) };
