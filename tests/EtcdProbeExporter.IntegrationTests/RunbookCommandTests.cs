@@ -42,19 +42,20 @@ public sealed class RunbookCommandTests
         ["etcdctl"] = ".+",
         ["etcd-probe-exporter"] = ".+",
         ["amtool"] = @"--alertmanager\.url=\S+ alert query \w+",
-        ["crictl"] = @"(--runtime-endpoint unix://\S+ )?(ps( -a)? --name \S+( -q)?|logs --since \d+m \w+|inspect \w+)",
+        ["crictl"] = @"(--runtime-endpoint unix://\S+ )?(ps( -a)? --name \S+( -q)?|logs --since \d+m \w+|inspect \w+|imagefsinfo)",
 
         // Requests to members really run. These are the exporter's routes and https://prometheus.io/docs/prometheus/latest/querying/api/
         ["curl"] = @"-s http://[\w.:]+/(metrics|-/healthy|api/v1/status/(config|flags))",
         ["chown"] = @"-R --reference=/\S+ /\S+",
         ["cp"] = @"-a /\S+ /\S+",
-        ["df"] = @"-h /\S+",
+        ["df"] = @"-[hi] /\S+",
         ["dmesg"] = "-T",
+        ["du"] = @"(-sh|-xh -d \d)( /\S+)+",
         ["etcdutl"] = @"snapshot (status \S+ -w table|restore .+)", // RunbookRemediationTests runs the restore.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+( \d+)?",
         ["ip"] = @"-s link show \w+",
-        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+)?",
+        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+)?|--vacuum-size=\d+M",
 
         // https://docs.k3s.io/cli/etcd-snapshot
         ["k3s"] = @"crictl …|server --cluster-reset --cluster-reset-restore-path=\S+",
@@ -76,7 +77,7 @@ public sealed class RunbookCommandTests
 
         // https://www.talos.dev/latest/reference/cli/
         ["talosctl"] = @"-n \S+ (logs (etcd|-k \w+)|etcd (status|members|alarm list|defrag)|containers -k|read /\S+|shutdown"
-            + @"|bootstrap --recover-from=\S+)",
+            + @"|mounts|usage -d \d -H /\S+|bootstrap --recover-from=\S+)",
         ["top"] = @"(-b -n 1|-H) -p \d+",
     };
 

@@ -45,7 +45,7 @@ internal sealed partial record RunbookSnippet(string Page, string Text, string S
     /// <summary>Matches inline code that is not a complete command: log lines, settings, flags and queries.</summary>
     [GeneratedRegex(
         @"^(?:-|\d|[\w-]+:|\w+\(|apply request |can only |dial tcp |failed to |leader changed|lost TCP |member |no leader|prober found "
-            + @"|slow fdatasync|waiting for )")]
+            + @"|no space left |slow fdatasync|waiting for )")]
     private static partial Regex NonCommandRegex();
 
     [GeneratedRegex(@"""\$METRICS"" \| grep (?:-E )?'?(?<pattern>[^\s']+)")]
