@@ -86,11 +86,16 @@ internal sealed class ClusterMonitor : IDisposable
     /// </summary>
     public void ContinueFrom(ClusterMonitor previous)
     {
-        _hashProbe.ShareScanLockWith(previous._hashProbe);
-        foreach (var address in _discovery?.SelectRetained(previous._prober.GetSnapshot().Endpoints) ?? [])
+        // A broken predecessor must not fail the reload, which applies to all clusters.
+        IReadOnlyList<EndpointAddress> retained = [];
+        _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
+            .Run(() => retained = _discovery?.SelectRetained(previous._prober.GetSnapshot().Endpoints) ?? []);
+        foreach (var address in retained)
         {
             _prober.AddDiscovered(address);
         }
+
+        _hashProbe.ContinueFrom(previous._hashProbe);
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>

@@ -12,8 +12,9 @@ namespace EtcdProbeExporter.Monitoring;
 /// coincide with a compaction or with a member that is catching up.
 /// </summary>
 /// <remarks>
-/// HashKV scans the whole keyspace, so comparisons never overlap. Each CORRUPT alarm causes one comparison. Comparisons are repeated only
-/// if <c>probe.hash_check_interval</c> is set.
+/// HashKV scans the whole keyspace, so comparisons never overlap. Each CORRUPT alarm causes one comparison, and at most one more for each
+/// member that starts to respond and is not covered by the result. Otherwise, comparisons are repeated only if
+/// <c>probe.hash_check_interval</c> is set.
 /// </remarks>
 /// <param name="getRevision">
 /// Returns a revision that every member has reached, because a future revision cannot be hashed. It returns null if none is known.
@@ -34,18 +35,38 @@ internal sealed class HashProbe(
     /// </summary>
     public static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(15);
 
+    private readonly HashSet<ulong> _respondingSinceReservation = []; // The members that have responded without interruption.
+    private readonly HashSet<ulong> _retriedMembers = []; // The members that have caused an extra comparison during this alarm.
     private SemaphoreSlim _scanLock = new(1, 1);
     private volatile Comparison? _latest;
-    private volatile int _alarmEpoch; // Incremented when a CORRUPT alarm is raised or cleared.
+    private volatile int _alarmEpoch; // Incremented when a CORRUPT alarm is raised or cleared, so it is odd during an alarm.
     private volatile bool _isRefreshPending;
     private int _reservedEpoch;
-    private bool _isAlarmActive;
     private long _lastScanEndedAt; // A timestamp.
 
     private bool IsPeriodic => cluster.Probe.HashCheckInterval > TimeSpan.Zero;
 
-    /// <summary>Keeps the scans of two probes from overlapping while both run during a reload. Call this before any comparison.</summary>
-    public void ShareScanLockWith(HashProbe other) => _scanLock = other._scanLock;
+    private bool IsAlarmActive => int.IsOddInteger(_alarmEpoch);
+
+    private bool HasRecheckIntervalElapsed =>
+        _scanLock.CurrentCount > 0 && cluster.Time.GetElapsedTime(Interlocked.Read(ref _lastScanEndedAt)) >= RecheckInterval;
+
+    /// <summary>
+    /// Keeps the scans of two probes from overlapping while both run during a reload. An active alarm and its comparison are carried over
+    /// if the compared endpoints are still probed. Call this before any comparison.
+    /// </summary>
+    public void ContinueFrom(HashProbe previous)
+    {
+        _scanLock = previous._scanLock;
+        if (previous._latest is { } latest && latest.AlarmEpoch == previous._alarmEpoch && int.IsOddInteger(latest.AlarmEpoch)
+            && latest.Hashes.All(hash => prober.Endpoints.Any(e => e.Address.Label == hash.Endpoint)))
+        {
+            _latest = latest;
+            _alarmEpoch = latest.AlarmEpoch;
+            _reservedEpoch = latest.AlarmEpoch;
+            _lastScanEndedAt = Interlocked.Read(ref previous._lastScanEndedAt);
+        }
+    }
 
     /// <summary>
     /// Tracks the CORRUPT alarm, and returns the latest comparison if it still describes the cluster. Call this once per evaluation.
@@ -53,11 +74,16 @@ internal sealed class HashProbe(
     public HashComparisonResult? Update(ClusterState state)
     {
         // The alarm counts as cleared only when a member is healthy again. Unreachable members may still have it.
-        var isAlarmActive = state.Endpoints.Any(e => e.NeedsHashes) || (_isAlarmActive && !state.Endpoints.Any(e => e.IsHealthy));
-        if (isAlarmActive != _isAlarmActive)
+        var isAlarmActive = state.Endpoints.Any(e => e.NeedsHashes) || (IsAlarmActive && !state.Endpoints.Any(e => e.IsHealthy));
+        if (isAlarmActive != IsAlarmActive)
         {
-            _isAlarmActive = isAlarmActive;
             _alarmEpoch++;
+            _retriedMembers.Clear();
+        }
+
+        if (isAlarmActive)
+        {
+            _respondingSinceReservation.IntersectWith(GetRespondingVoters(state));
         }
 
         return _latest is { } latest && IsCurrent(latest, state) ? latest.Result : null;
@@ -66,12 +92,14 @@ internal sealed class HashProbe(
     /// <summary>Returns whether a comparison is due outside the schedule. If so, the caller must run <see cref="RefreshAsync"/>.</summary>
     public bool TryReserveComparison(ClusterState state)
     {
-        var isNewAlarm = _isAlarmActive && _reservedEpoch != _alarmEpoch;
-        if (_isRefreshPending || state.View.MinRevision is null || !(isNewAlarm || IsRecheckDue(state)))
+        var isNewAlarm = IsAlarmActive && _reservedEpoch != _alarmEpoch;
+        if (_isRefreshPending || state.View.MinRevision is null || !(isNewAlarm || IsRecheckDue(state) || TryReserveRetry(state)))
         {
             return false;
         }
 
+        _respondingSinceReservation.Clear();
+        _respondingSinceReservation.UnionWith(GetRespondingVoters(state));
         _reservedEpoch = _alarmEpoch;
         _isRefreshPending = true;
         return true;
@@ -92,11 +120,10 @@ internal sealed class HashProbe(
     /// <returns>The number of members that returned a hash in the last comparison.</returns>
     public async Task<int> CompareAsync(CancellationToken cancellationToken)
     {
-        var result = await CompareOnceAsync(cancellationToken);
+        var result = await CompareOnceAsync(null, cancellationToken);
         if (result.Violation is not null)
         {
-            await Task.Delay(ConfirmationDelay, cluster.Time, cancellationToken);
-            result = await CompareOnceAsync(cancellationToken);
+            result = await ConfirmAsync(result, cancellationToken);
         }
 
         if (result.Violation is { } confirmed)
@@ -107,12 +134,15 @@ internal sealed class HashProbe(
         return result.MemberCount;
     }
 
-    /// <summary>Runs one comparison only to update the result that <see cref="Update"/> returns.</summary>
+    /// <summary>Compares the hashes only to update the result that <see cref="Update"/> returns.</summary>
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await CompareOnceAsync(cancellationToken);
+            if (await CompareOnceAsync(null, cancellationToken) is { Unconfirmed: not null } result)
+            {
+                await ConfirmAsync(result, cancellationToken);
+            }
         }
         finally
         {
@@ -120,8 +150,29 @@ internal sealed class HashProbe(
         }
     }
 
-    private bool IsRecheckDue(ClusterState state) => IsPeriodic && (_isAlarmActive || state.HashComparison is { AllMatch: false })
-        && _scanLock.CurrentCount > 0 && cluster.Time.GetElapsedTime(Interlocked.Read(ref _lastScanEndedAt)) >= RecheckInterval;
+    // Learners do not serve HashKV.
+    private static IEnumerable<ulong> GetRespondingVoters(ClusterState state) =>
+        state.View.Voters?.Where(v => v.IsResponding).Select(v => v.Member.Id) ?? [];
+
+    private bool IsRecheckDue(ClusterState state) =>
+        IsPeriodic && (IsAlarmActive || state.HashComparison is { AllMatch: false }) && HasRecheckIntervalElapsed;
+
+    /// <summary>
+    /// Returns whether a member has started to respond that the current result does not cover, such as a replacement. Each member counts
+    /// once per alarm, so a flapping member cannot cause repeated scans.
+    /// </summary>
+    private bool TryReserveRetry(ClusterState state)
+    {
+        if (!IsAlarmActive || !HasRecheckIntervalElapsed)
+        {
+            return false;
+        }
+
+        var covered = _latest is { } latest && IsCurrent(latest, state) ? latest.Hashes.Select(hash => hash.MemberId) : [];
+        var retriedCount = _retriedMembers.Count;
+        _retriedMembers.UnionWith(GetRespondingVoters(state).Except(_respondingSinceReservation).Except(covered));
+        return _retriedMembers.Count > retriedCount;
+    }
 
     /// <summary>
     /// A match from before an alarm must not justify disarming it, and a mismatch must not be blamed on the member's replacement. A
@@ -132,20 +183,34 @@ internal sealed class HashProbe(
         && !comparison.Hashes.Any(hash => comparison.Result.DifferingEndpoints.Contains(hash.Endpoint)
             && state.FindEndpoint(hash.Endpoint)?.LastMemberId is { } memberId && memberId != hash.MemberId);
 
-    private async Task<(ConsistencyViolation? Violation, int MemberCount)> CompareOnceAsync(CancellationToken cancellationToken)
+    private async Task<Outcome> ConfirmAsync(Outcome first, CancellationToken cancellationToken)
+    {
+        await Task.Delay(ConfirmationDelay, cluster.Time, cancellationToken);
+        return await CompareOnceAsync(first.Unconfirmed, cancellationToken);
+    }
+
+    /// <summary>
+    /// Runs one comparison. A mismatch is published only if <paramref name="unconfirmed"/> or the published result shows the same one,
+    /// because a published mismatch can lead to the advice to replace a member.
+    /// </summary>
+    private async Task<Outcome> CompareOnceAsync(Comparison? unconfirmed, CancellationToken cancellationToken)
     {
         await _scanLock.WaitAsync(cancellationToken);
         try
         {
             if (getRevision() is not { } revision)
             {
-                return (null, 0);
+                return new Outcome(null, 0, null);
             }
 
             var alarmEpoch = _alarmEpoch;
             var hashes = await GetHashesAsync(revision, cancellationToken);
-            _latest = HashComparisonResult.Compare(hashes) is { } result ? new Comparison(result, hashes, alarmEpoch) : null;
-            return (HashComparisonResult.FindMismatch(revision, hashes), hashes.Count);
+            var comparison = HashComparisonResult.Compare(hashes) is { } result ? new Comparison(result, hashes, alarmEpoch) : null;
+            var earlier = unconfirmed ?? (IsPeriodic || _latest?.AlarmEpoch == alarmEpoch ? _latest : null);
+            var isUnconfirmed = comparison is { Result.AllMatch: false }
+                && !(earlier is { Result.AllMatch: false } && earlier.DifferingMembers.SequenceEqual(comparison.DifferingMembers));
+            _latest = isUnconfirmed ? null : comparison;
+            return new Outcome(HashComparisonResult.FindMismatch(revision, hashes), hashes.Count, isUnconfirmed ? comparison : null);
         }
         finally
         {
@@ -185,5 +250,11 @@ internal sealed class HashProbe(
             : null;
     }
 
-    private sealed record Comparison(HashComparisonResult Result, IReadOnlyList<MemberHash> Hashes, int AlarmEpoch);
+    private sealed record Comparison(HashComparisonResult Result, IReadOnlyList<MemberHash> Hashes, int AlarmEpoch)
+    {
+        public IEnumerable<ulong> DifferingMembers =>
+            Hashes.Where(hash => Result.DifferingEndpoints.Contains(hash.Endpoint)).Select(hash => hash.MemberId);
+    }
+
+    private sealed record Outcome(ConsistencyViolation? Violation, int MemberCount, Comparison? Unconfirmed);
 }

@@ -64,6 +64,17 @@ public sealed class ClusterIsolationTests : IDisposable
         (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*").And.ContainMatch("etcd_probe_endpoint_state*");
     }
 
+    [Fact]
+    public void Broken_predecessor_does_not_fail_a_reload()
+    {
+        var context = TestDependencies.CreateClusterContext(_context.Configuration with { Discover = true });
+        _evaluationClock.FailsWallClock = true;
+
+        using var successor = new MonitoredCluster(context, _metrics, new HistoryStore(_historyClock), _cluster);
+
+        context.Errors.GetCount(ExporterComponent.Discovery).Should().Be(1);
+    }
+
     public void Dispose()
     {
         _cluster.Dispose();

@@ -15,6 +15,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
     private readonly ManualTimeProvider _time = new();
     private readonly List<FakeEtcdMember> _members = [];
     private ClusterProber? _prober;
+    private Action? _beforeConfirmation;
 
     public async Task InitializeAsync()
     {
@@ -25,7 +26,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Without_an_interval_each_alarm_causes_one_comparison()
+    public async Task Without_an_interval_each_alarm_causes_one_comparison_and_its_confirmation()
     {
         var probe = CreateProbe(TimeSpan.Zero);
         _members[2].Hash = 0xdef;
@@ -36,10 +37,101 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
             (await EvaluateAsync(probe, state))!.DifferingEndpoints.Should().Equal(_members[2].Address.Label);
         }
 
-        _members[0].CountRequests("HashKV").Should().Be(1);
+        _members[0].CountRequests("HashKV").Should().Be(2);
         (await EvaluateAsync(probe, EndpointState.Healthy)).Should().BeNull("no later comparison could clear the mismatch");
         await EvaluateAsync(probe, EndpointState.Corrupt);
+        _members[0].CountRequests("HashKV").Should().Be(4);
+    }
+
+    [Fact]
+    public async Task Mismatch_is_not_published_before_it_is_confirmed()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        _members[2].Hash = 0xdef;
+        var published = new List<HashComparisonResult?>();
+        _beforeConfirmation = () =>
+        {
+            published.Add(probe.Update(CreateState(EndpointState.Corrupt)));
+            _members[2].Hash = _members[0].Hash;
+        };
+
+        (await EvaluateAsync(probe, EndpointState.Corrupt))!.AllMatch.Should().BeTrue();
+
+        published.Should().ContainSingle().Which.Should().BeNull();
+    }
+
+    [Fact]
+    public async Task Mismatch_of_another_member_is_not_a_confirmation()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        _members[2].Hash = 0xdef;
+        _beforeConfirmation = () => (_members[1].Hash, _members[2].Hash) = (_members[2].Hash, _members[1].Hash);
+
+        (await EvaluateAsync(probe, EndpointState.Corrupt)).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task Flapping_member_that_the_result_does_not_cover_causes_one_more_comparison()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        for (var i = 0; i < 3; i++)
+        {
+            await EvaluateAsync(probe, CreateState(EndpointState.Corrupt, lastMemberId: 9, isLastResponding: false));
+            await EvaluateAsync(probe, CreateState(EndpointState.Corrupt, lastMemberId: 9));
+        }
+
         _members[0].CountRequests("HashKV").Should().Be(2);
+    }
+
+    [Fact]
+    public async Task Flapping_member_that_the_result_covers_causes_no_comparison()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        await EvaluateAsync(probe, CreateState(EndpointState.Corrupt, isLastResponding: false));
+        await EvaluateAsync(probe, EndpointState.Corrupt);
+
+        _members[0].CountRequests("HashKV").Should().Be(1);
+    }
+
+    [Fact]
+    public async Task Replacement_of_the_differing_member_is_compared()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        _members[2].Hash = 0xdef;
+        await EvaluateAsync(probe, EndpointState.Corrupt);
+        _members[2].Hash = _members[0].Hash;
+
+        var result = await EvaluateAsync(probe, CreateState(EndpointState.Corrupt, lastMemberId: 9));
+
+        result.Should().Match<HashComparisonResult>(r => r != null && r.AllMatch);
+    }
+
+    [Fact]
+    public async Task Reload_during_an_alarm_keeps_the_result_without_another_comparison()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        var result = await EvaluateAsync(probe, EndpointState.Corrupt);
+        var successor = CreateProbe(TimeSpan.Zero);
+
+        successor.ContinueFrom(probe);
+
+        await EvaluateAsync(successor, EndpointState.Unknown);
+        (await EvaluateAsync(successor, EndpointState.Corrupt)).Should().BeSameAs(result);
+        _members[0].CountRequests("HashKV").Should().Be(1);
+    }
+
+    [Fact]
+    public async Task Reload_before_the_comparison_completes_repeats_it()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        var state = CreateState(EndpointState.Corrupt);
+        probe.Update(state);
+        probe.TryReserveComparison(state).Should().BeTrue();
+        var successor = CreateProbe(TimeSpan.Zero);
+
+        successor.ContinueFrom(probe);
+
+        (await EvaluateAsync(successor, state)).Should().NotBeNull();
     }
 
     [Fact]
@@ -54,7 +146,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
 
         (await EvaluateAsync(probe, EndpointState.Healthy))!.AllMatch.Should().BeTrue();
         await EvaluateAsync(probe, EndpointState.Healthy);
-        _members[0].CountRequests("HashKV").Should().Be(3);
+        _members[0].CountRequests("HashKV").Should().Be(4, "only the first mismatch needs a confirmation");
     }
 
     [Fact]
@@ -114,16 +206,20 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
             Endpoints = [.. _members.Select(member => member.Address)],
             Probe = new ProbeConfiguration { HashCheckInterval = interval },
         };
-        var context = TestDependencies.CreateClusterContext(cluster, _time);
+        var context = TestDependencies.CreateClusterContext(
+            cluster, new NoConfirmationDelayClock(_time, () => _beforeConfirmation?.Invoke()));
+        _prober?.Dispose();
         _prober = new ClusterProber(context, static (_, _) => { });
         return new HashProbe(context, _prober, () => 40, _ => { });
     }
 
+    private Task<HashComparisonResult?> EvaluateAsync(HashProbe probe, EndpointState endpointState) =>
+        EvaluateAsync(probe, CreateState(endpointState));
+
     /// <summary>Simulates an evaluation, runs a comparison if one is due, and returns the result that the next evaluation gets.</summary>
-    private async Task<HashComparisonResult?> EvaluateAsync(HashProbe probe, EndpointState endpointState)
+    private async Task<HashComparisonResult?> EvaluateAsync(HashProbe probe, ClusterState state)
     {
         _time.Advance(HashProbe.RecheckInterval);
-        var state = CreateState(endpointState);
         if (probe.TryReserveComparison(state with { HashComparison = probe.Update(state) }))
         {
             await probe.RefreshAsync(default);
@@ -133,7 +229,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
     }
 
     /// <param name="lastMemberId">The ID of the member at the third endpoint.</param>
-    private ClusterState CreateState(EndpointState endpointState, ulong lastMemberId = 3)
+    private ClusterState CreateState(EndpointState endpointState, ulong lastMemberId = 3, bool isLastResponding = true)
     {
         var state = TestClusters.Healthy();
         ulong[] ids = [1, 2, lastMemberId];
@@ -142,6 +238,27 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
             State = endpointState,
             Probes = endpoint.Probes with { Address = _members[i].Address, LastMemberId = ids[i] },
         });
-        return state with { Endpoints = [.. endpoints] };
+        var voters = state.View.Voters!.Select((voter, i) =>
+            voter with { Member = voter.Member with { Id = ids[i] }, IsResponding = i < 2 || isLastResponding });
+        return state with { Endpoints = [.. endpoints], View = state.View with { Voters = [.. voters] } };
+    }
+
+    /// <summary>Skips the confirmation delay. Advancing the clock instead could time out a request that is in flight.</summary>
+    private sealed class NoConfirmationDelayClock(TimeProvider inner, Action onDelay) : TimeProvider
+    {
+        public override long TimestampFrequency => inner.TimestampFrequency;
+
+        public override long GetTimestamp() => inner.GetTimestamp();
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            if (state is not Task || dueTime != HashProbe.ConfirmationDelay)
+            {
+                return inner.CreateTimer(callback, state, dueTime, period);
+            }
+
+            onDelay();
+            return base.CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
     }
 }
