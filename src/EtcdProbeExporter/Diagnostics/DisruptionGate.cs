@@ -55,7 +55,7 @@ internal static class DisruptionGate
 
             var since = previous.GetValueOrDefault(endpoint.Label) is { } suspect && suspect.MemberId == id
                 && IsReplacement(suspect.Cause) == IsReplacement(cause)
-                && (IsReplacement(cause) || !GetPuts(id, state).Any(put => put.LastSuccessAt >= suspect.Since))
+                && (IsReplacement(cause) || !HasPutSucceededSince(suspect.Since, id, state))
                 ? suspect.Since : now;
             suspects = suspects.Add(endpoint.Label, new SuspectedMember(id, cause, since));
 
@@ -126,9 +126,12 @@ internal static class DisruptionGate
                 ? (failure.SentAt, failure.EndedAt) : null;
     }
 
-    /// <summary>Returns the latest result of an operation, or of the fallback if the operation is not probed.</summary>
+    /// <summary>Returns the latest result of an operation, or of the fallback if the operation is not probed or has no result.</summary>
     private static ProbeResult? GetResult(EndpointSnapshot probes, ProbeOperation operation, ProbeOperation fallback) =>
-        (probes.FindOperation(operation) ?? probes.FindOperation(fallback))?.Last;
+        probes.FindOperation(operation)?.Last ?? probes.FindOperation(fallback)?.Last;
+
+    private static bool HasPutSucceededSince(Instant since, ulong id, ClusterState state) =>
+        GetPuts(id, state).SelectMany(put => put.RecentTicks).Any(tick => tick.Outcome == TickOutcome.Succeeded && tick.StartedAt >= since);
 
     /// <summary>Returns the put operations of all endpoints that point to the member.</summary>
     private static IEnumerable<OperationSnapshot> GetPuts(ulong id, ClusterState state) => state.Endpoints
@@ -143,7 +146,7 @@ internal static class DisruptionGate
 internal sealed record GateDecision(
     DisruptionMemory Memory, (string Endpoint, RemediationAction Action)? Approved, IReadOnlyDictionary<string, GateDenial> Denials)
 {
-    /// <summary>Returns why the step of a finding must be withheld, or null if it is approved or not disruptive.</summary>
+    /// <summary>Returns why the step of a finding is denied, or null if it is approved or not disruptive.</summary>
     public GateDenial? FindDenial(Finding finding) =>
         finding.Cause is not { IsDisruptive: true } cause || (Approved is var (endpoint, action)
             && endpoint == finding.Endpoint && action == cause.Action)
@@ -151,7 +154,7 @@ internal sealed record GateDecision(
             : Denials.GetValueOrDefault(finding.Endpoint ?? "", GateDenial.Unconfirmed);
 }
 
-/// <summary>The reason that a disruptive step is withheld.</summary>
+/// <summary>The reason that a disruptive step is denied.</summary>
 internal enum GateDenial
 {
     Unconfirmed,

@@ -32,7 +32,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     private bool IsPassive => Action is RemediationAction.Wait or RemediationAction.Look;
 
     /// <param name="state">The cluster state that produced the finding.</param>
-    /// <param name="gate">The gate's decision for this evaluation. If null, every disruptive step is withheld.</param>
+    /// <param name="gate">The gate's decision for this evaluation. If null, every disruptive step is denied.</param>
     public static FirstStep? FromFinding(Finding finding, ClusterState state, GateDecision? gate = null)
     {
         if (finding.Cause is not { } cause)
@@ -110,7 +110,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         && !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
         && !findings.Any(other => other.Cause == EndpointCauses.Down);
 
-    /// <summary>Returns the read-only step that replaces a withheld disruptive one.</summary>
+    /// <summary>Returns the read-only step that replaces a denied disruptive one.</summary>
     private static string GetInvestigation(Cause cause) => cause.Action switch
     {
         RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --cluster.",

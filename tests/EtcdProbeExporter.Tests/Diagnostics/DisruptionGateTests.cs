@@ -48,6 +48,32 @@ public sealed class DisruptionGateTests
     }
 
     [Fact]
+    public void Failed_get_is_the_evidence_while_puts_are_held_back()
+    {
+        var state = WithFirstEndpointOperations(CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), o => o.Operation switch
+        {
+            ProbeOperation.Put => o with { Last = null },
+            ProbeOperation.Get => o with { Last = o.Last!.Value with { Failure = FailureReason.Timeout } },
+            _ => o,
+        });
+
+        GetDisruptedEndpoints(DiagnosisSequence.Sustain(state)).Should().Equal("m1:2379");
+    }
+
+    [Fact]
+    public void Successful_put_between_evaluations_restarts_the_hold()
+    {
+        var sequence = new DiagnosisSequence();
+        var state = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
+        GetDisruptedEndpoints(sequence.Run(state, 10)[^1]).Should().Equal("m1:2379");
+
+        var later = WithFirstEndpointOperations(state, o => o with { RecentTicks = [new TickRecord(TickOutcome.Succeeded, At(110.5))] });
+
+        GetDisruptedEndpoints(sequence.Run(later, 1)[0]).Should().BeEmpty();
+        GetDisruptedEndpoints(sequence.Run(later, 10)[^1]).Should().Equal("m1:2379");
+    }
+
+    [Fact]
     public void Member_that_was_stopped_for_its_disk_needs_a_repair_before_it_is_started()
     {
         var sequence = new DiagnosisSequence();
@@ -73,7 +99,7 @@ public sealed class DisruptionGateTests
     }
 
     [Fact]
-    public void Expired_certificate_or_split_brain_withholds_the_stop()
+    public void Expired_certificate_or_split_brain_blocks_the_stop()
     {
         var state = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
         var splitBrain = state with { SplitBrain = SplitBrainStatus.None with { State = SplitBrainState.Suspected } };
@@ -190,6 +216,13 @@ public sealed class DisruptionGateTests
             .Where(step => step.Action is RemediationAction.Stop or RemediationAction.Restart or RemediationAction.Replace)
             .Select(step => step.Endpoint!).Distinct(),
     ];
+
+    private static ClusterState WithFirstEndpointOperations(ClusterState state, Func<OperationSnapshot, OperationSnapshot> change)
+    {
+        var first = state.Endpoints[0];
+        var probes = first.Probes with { Operations = [.. first.Probes.Operations.Select(change)] };
+        return state with { Endpoints = [first with { Probes = probes }, .. state.Endpoints.Skip(1)] };
+    }
 
     private static ClusterState WithExpiredPeerCertificates(ClusterState state)
     {
