@@ -4,14 +4,14 @@ namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
 /// Schedules reconnect attempts, so that an unhealthy member is not flooded with connections and logins. The first attempt is immediate,
-/// and the delay then doubles from 1 s up to two probe intervals, but to at least 10 s and at most 30 s. A change in the host's DNS
+/// and the delay then doubles from 1 s up to two probe intervals, but to at least 2 s and at most 30 s. A change in the host's DNS
 /// addresses allows an immediate attempt. This class is not thread-safe, and the caller supplies the time.
 /// </summary>
 internal sealed class ReconnectBackoff(TimeSpan probeInterval)
 {
     private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(1);
 
-    private readonly TimeSpan _maxDelay = (probeInterval * 2).AtLeast(TimeSpan.FromSeconds(10)).AtMost(TimeSpan.FromSeconds(30));
+    private readonly TimeSpan _maxDelay = (probeInterval * 2).AtLeast(TimeSpan.FromSeconds(2)).AtMost(TimeSpan.FromSeconds(30));
     private TimeSpan _delay;
     private Instant? _nextAttemptAt;
     private string? _addresses;

@@ -92,6 +92,16 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         backoff.TryStartAttempt(At(100.6), "10.0.0.2").Should().BeTrue();
     }
 
+    [Theory]
+    [InlineData(100)]
+    [InlineData(1000)]
+    public void Backoff_is_capped_at_two_seconds_for_short_intervals(int intervalMilliseconds)
+    {
+        var backoff = new ReconnectBackoff(TimeSpan.FromMilliseconds(intervalMilliseconds));
+
+        Enumerable.Range(0, 10).Where(s => backoff.TryStartAttempt(At(s), "")).ToList().Should().Equal(0, 1, 3, 5, 7, 9);
+    }
+
     public void Dispose()
     {
         _stop.Cancel();
