@@ -26,12 +26,13 @@ internal sealed class MonitoredCluster : IDisposable
     private readonly ClusterInstruments _instruments;
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _lock = new(); // A successor takes its own lock before its predecessor's.
-    private readonly long _createdAt;
+    private readonly long _standbyStartedAt; // Inherited from a predecessor on standby, so that reloads do not extend the limit.
     private readonly bool _wasPredecessorReady;
     private Task _monitorTask = Task.CompletedTask;
     private Task _predecessorStopTask = Task.CompletedTask;
     private Task? _stopTask;
     private bool _isRetired; // Whether this instance has stopped publishing.
+    private bool _isDisposed;
     private ClusterState? _initialState; // The state before the first probe, in which everything is unknown.
     private volatile MonitoredCluster? _predecessor; // Null unless this instance is on standby.
     private volatile ClusterHistory? _history; // Null while this instance is on standby.
@@ -43,7 +44,7 @@ internal sealed class MonitoredCluster : IDisposable
         Context = context;
         _historyStore = history;
         _predecessor = predecessor;
-        _createdAt = context.Time.GetTimestamp();
+        _standbyStartedAt = predecessor?._predecessor is not null ? predecessor._standbyStartedAt : context.Time.GetTimestamp();
         _wasPredecessorReady = predecessor?.IsReady == true;
         _instruments = new ClusterInstruments(metrics, context.Configuration, isStandby: predecessor is not null);
         try
@@ -75,7 +76,15 @@ internal sealed class MonitoredCluster : IDisposable
 
     public void Start()
     {
-        _predecessor?.CancelIfOnStandby();
+        lock (_lock)
+        {
+            if (_predecessor?.StopIfOnStandby() is var (active, stopTask))
+            {
+                _predecessor = active;
+                _predecessorStopTask = stopTask;
+            }
+        }
+
         _monitorTask = Monitor.RunAsync(_stop.Token);
     }
 
@@ -85,12 +94,17 @@ internal sealed class MonitoredCluster : IDisposable
         lock (_lock)
         {
             _isRetired = true;
-            return _stopTask ??= Task.WhenAll(_predecessor?.StopAsync() ?? _predecessorStopTask, StopMonitorAsync());
+            return _stopTask ??= Task.WhenAll(_predecessor?.StopAsync() ?? Task.CompletedTask, _predecessorStopTask, StopMonitorAsync());
         }
     }
 
     public void Dispose()
     {
+        if (Interlocked.Exchange(ref _isDisposed, true))
+        {
+            return;
+        }
+
         _instruments.Dispose();
         Monitor.Dispose();
         _stop.Dispose();
@@ -103,16 +117,20 @@ internal sealed class MonitoredCluster : IDisposable
         Dispose();
     }
 
-    /// <summary>Stops the probes of an instance that is replaced on standby, so that rapid reloads do not multiply the load.</summary>
-    private void CancelIfOnStandby()
+    /// <summary>Stops and disposes an instance that is replaced on standby, so that rapid reloads do not multiply the load.</summary>
+    /// <returns>The active instance, which the caller must stop later, and the stop task. Null if this instance is active.</returns>
+    private (MonitoredCluster Active, Task StopTask)? StopIfOnStandby()
     {
         lock (_lock)
         {
-            if (_predecessor is not null)
+            if (_predecessor is not { } active)
             {
-                _isRetired = true;
-                _stop.Cancel();
+                return null;
             }
+
+            _isRetired = true;
+            _stopTask ??= Task.WhenAll(_predecessorStopTask, StopMonitorAsync());
+            return (active, _stopTask);
         }
     }
 
@@ -133,8 +151,10 @@ internal sealed class MonitoredCluster : IDisposable
 
     private void OnEvaluated(ClusterState state)
     {
+        // The constructor's evaluation must not take over, because the reload can still fail.
+        var isStandbyOver = _initialState is not null && Context.Time.GetElapsedTime(_standbyStartedAt) >= MaxStandbyDuration;
         _initialState ??= state;
-        if (_predecessor is null || state.Probes.IsFirstRoundComplete || Context.Time.GetElapsedTime(_createdAt) >= MaxStandbyDuration)
+        if (_predecessor is null || state.Probes.IsFirstRoundComplete || isStandbyOver)
         {
             Publish(() => Diagnose(state));
         }
@@ -175,7 +195,7 @@ internal sealed class MonitoredCluster : IDisposable
             {
                 _instruments.Activate();
                 _predecessor = null;
-                _predecessorStopTask = predecessor.StopAsync();
+                _predecessorStopTask = Task.WhenAll(_predecessorStopTask, predecessor.StopAsync());
             }
         }
     }

@@ -72,6 +72,35 @@ public sealed class MonitoredClusterTests : IDisposable
         cluster.Latest.Diagnosis.Findings.Should().ContainSingle().Which.Text.Should().Contain("failed to evaluate this cluster");
     }
 
+    [Fact]
+    public async Task Repeated_reloads_do_not_extend_the_standby()
+    {
+        var time = new ManualTimeProvider();
+        using var first = CreateSuccessor(_cluster, time);
+        time.Advance(TimeSpan.FromMinutes(2));
+        using var second = CreateSuccessor(first, time);
+        second.Latest.Should().BeSameAs(_cluster.Latest, "the reload can still fail");
+
+        await second.Monitor.RunEvaluationAsync(default);
+
+        second.Latest.State.Should().BeSameAs(second.Monitor.Latest);
+    }
+
+    [Fact]
+    public async Task Instance_that_is_replaced_on_standby_is_stopped_without_the_active_one()
+    {
+        var time = new ManualTimeProvider();
+        using var first = CreateSuccessor(_cluster, time);
+        using var second = CreateSuccessor(first, time);
+
+        second.Start();
+        await first.StopAsync();
+
+        (await GetSeriesAsync()).Should().NotBeEmpty();
+        await second.StopAsync();
+        (await GetSeriesAsync()).Should().BeEmpty();
+    }
+
     public void Dispose()
     {
         _cluster.Dispose();
@@ -82,6 +111,9 @@ public sealed class MonitoredClusterTests : IDisposable
 
     private MonitoredCluster CreateCluster() =>
         new(TestDependencies.CreateClusterContext(Cluster), _metrics, new HistoryStore(TimeProvider.System, null));
+
+    private MonitoredCluster CreateSuccessor(MonitoredCluster predecessor, TimeProvider time) =>
+        new(TestDependencies.CreateClusterContext(Cluster, time), _metrics, new HistoryStore(time, null), predecessor);
 
     private async Task<Dictionary<string, double>> GetSeriesAsync()
     {
