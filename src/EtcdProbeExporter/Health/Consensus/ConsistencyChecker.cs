@@ -146,6 +146,12 @@ internal sealed class ConsistencyChecker
             return ConsistencyResult.None;
         }
 
+        if (view.MemberList is { Count: > 0 } members && _headerDetector.AreEarlierMembersGone(members))
+        {
+            Reset(view, clusterId);
+            return ConsistencyResult.None;
+        }
+
         var (isDecided, regression) = _headerDetector.Evaluate(view.QuorumSize);
         if (regression is not null)
         {

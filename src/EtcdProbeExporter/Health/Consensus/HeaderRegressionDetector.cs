@@ -24,6 +24,7 @@ internal sealed class HeaderRegressionDetector
     private readonly Dictionary<ulong, Sample> _baselines = [];
     private readonly Dictionary<ulong, Sample> _regressed = [];
     private readonly Dictionary<ulong, int> _undecidedReads = [];
+    private readonly HashSet<ulong> _earlierMembers = []; // The members that had a baseline before the current suspicion.
     private Instant? _suspectedAt;
     private bool _isOldHistoryContinued;
 
@@ -53,7 +54,19 @@ internal sealed class HeaderRegressionDetector
         {
             _isOldHistoryContinued = true;
         }
+
+        if (!HasSuspicion)
+        {
+            _earlierMembers.Add(id);
+        }
     }
+
+    /// <summary>
+    /// Returns whether the member list contains none of the members that served the known history. A restore can change a member's ID and
+    /// keep the cluster ID, which leaves no baseline to compare with.
+    /// </summary>
+    public bool AreEarlierMembersGone(IReadOnlyList<ClusterMember> members) =>
+        _earlierMembers.Count > 0 && !members.Any(member => _earlierMembers.Contains(member.Id));
 
     /// <summary>
     /// Returns whether the evidence is sufficient, and the terms and revisions if the whole cluster has regressed. If the evidence is
@@ -84,6 +97,7 @@ internal sealed class HeaderRegressionDetector
             _baselines[id] = sample;
         }
 
+        _earlierMembers.UnionWith(_baselines.Keys);
         _regressed.Clear();
         _undecidedReads.Clear();
         _suspectedAt = null;
@@ -95,6 +109,7 @@ internal sealed class HeaderRegressionDetector
     {
         Dismiss();
         _baselines.Clear();
+        _earlierMembers.Clear();
     }
 
     private static bool HasRegressed(Sample previous, Sample current)

@@ -10,6 +10,7 @@ public sealed class RestoreWithoutStatusTests
     private readonly ConsistencyChecker _checker = new();
     private readonly List<ViolationKind> _violations = [];
     private readonly List<string> _restores = [];
+    private IReadOnlyList<ClusterMember> _members = TestMembers.MemberList(3);
     private double _now;
 
     [Theory]
@@ -158,6 +159,36 @@ public sealed class RestoreWithoutStatusTests
         _violations.Should().Equal(ViolationKind.StaleLinearizableRead);
     }
 
+    [Fact]
+    public void Restore_that_changes_the_ID_of_the_only_probed_member_is_not_a_violation()
+    {
+        Start(1);
+        _members = [.. _members.Select(m => m.Id == 1 ? m with { Id = 9 } : m)];
+
+        for (var i = 0; i < 10; i++)
+        {
+            Read(9, 900, term: 2);
+        }
+
+        _violations.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Stale_read_is_reported_after_the_only_probed_member_was_replaced()
+    {
+        Start(1);
+        _members = [.. _members.Select(m => m.Id == 1 ? m with { Id = 9 } : m)];
+        Read(9, 1000);
+        Acknowledge(1010);
+
+        for (var i = 0; i < 5; i++)
+        {
+            Read(9, 1000);
+        }
+
+        _violations.Should().Contain(ViolationKind.StaleLinearizableRead);
+    }
+
     private void Start(params ulong[] members)
     {
         Acknowledge(1000);
@@ -177,7 +208,7 @@ public sealed class RestoreWithoutStatusTests
         _now++;
         _checker.OnLinearizableRead(header, "k", modRevision, At(_now), At(_now + 0.1));
         EndpointHealth[] endpoints = [TestMembers.Endpoint($"m{member}:2379", null).WithProbes(headers: header)];
-        var result = _checker.Evaluate(ClusterView.Create(endpoints, new ClusterViewContext { MemberList = TestMembers.MemberList(3) }));
+        var result = _checker.Evaluate(ClusterView.Create(endpoints, new ClusterViewContext { MemberList = _members }));
         _violations.AddRange(result.Violations.Select(v => v.Kind));
         if (result.Restore is { } restore)
         {
