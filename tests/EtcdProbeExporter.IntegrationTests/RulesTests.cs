@@ -9,12 +9,7 @@ public sealed class RulesTests
 {
     private static readonly string RulesDirectory = Path.Combine(Repository.Root, "rules");
 
-    private static readonly string TestScript = Path.Combine(Repository.Root, "eng/test-rules.sh");
-
-    /// <summary>The oldest and the newest supported promtool: the distribution's, and the one that eng/fetch-newer.sh unpacks.</summary>
-    public static TheoryData<string> Promtools { get; } = ["promtool", LatestPromtool];
-
-    private static string LatestPromtool => Path.Combine(Repository.Root, "artifacts/promtool-new/usr/bin/promtool");
+    public static TheoryData<string> Promtools { get; } = [Promtool.Oldest, Promtool.Newest];
 
     [EtcdTheory("promtool")]
     [MemberData(nameof(Promtools))]
@@ -22,44 +17,6 @@ public sealed class RulesTests
     public async Task Rules_pass_all_promtool_lints(string promtool) =>
         await RunningProcess.RunAsync(
             promtool, ["check", "rules", "--lint=all", "--lint-fatal", .. Directory.GetFiles(RulesDirectory, "*.rules.yml")]);
-
-    [EtcdFact("promtool")]
-    public async Task Promtool_rule_tests_pass() =>
-        (await RunningProcess.RunAsync(TestScript, ["promtool"], timeout: TimeSpan.FromMinutes(15))).Should()
-            .MatchRegex(@"==> (\d{2,}) of \1 tests passed");
-
-    /// <summary>
-    /// The newest promtool runs the variants, and the oldest runs the original tests. Only a <see cref="TestEffort"/> run covers all
-    /// variants.
-    /// </summary>
-    [EtcdFact("promtool")]
-    public async Task Promtool_rule_tests_pass_with_deployment_variants()
-    {
-        var directory = Directory.CreateTempSubdirectory("rule-test-variants-");
-        try
-        {
-            // The tests refer to the rule files by relative path.
-            var testsDirectory = directory.CreateSubdirectory("tests").FullName;
-            foreach (var file in Directory.GetFiles(RulesDirectory, "*.rules.yml"))
-            {
-                File.Copy(file, Path.Combine(directory.FullName, Path.GetFileName(file)));
-            }
-
-            foreach (var file in Directory.GetFiles(Path.Combine(RulesDirectory, "tests"), "*.test.yml"))
-            {
-                var variants = RuleTestVariants.Generate(await File.ReadAllTextAsync(file), TestEffort.IsFullRun);
-                await File.WriteAllTextAsync(Path.Combine(testsDirectory, Path.GetFileName(file)), variants);
-            }
-
-            var timeout = TimeSpan.FromMinutes(TestEffort.IsFullRun ? 45 : 15);
-            (await RunningProcess.RunAsync(TestScript, [LatestPromtool, testsDirectory], timeout: timeout)).Should()
-                .MatchRegex(@"==> (\d{2,}) of \1 tests passed");
-        }
-        finally
-        {
-            directory.Delete(recursive: true);
-        }
-    }
 
     [EtcdFact("amtool")]
     [Trait("Run", "quick")]

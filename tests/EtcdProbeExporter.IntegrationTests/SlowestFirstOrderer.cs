@@ -10,7 +10,8 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
 {
     private static readonly string[] SlowTestClasses =
     [
-        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(LongTermAlertingTests), nameof(RulesTests),
+        nameof(PromtoolVariantTests), nameof(PromtoolRuleTests),
+        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(LongTermAlertingTests), nameof(SecuredRecoveryTests),
         nameof(RestoreTests), nameof(FaultTests), nameof(UpgradeTests), nameof(SlowDiskTests), nameof(SecuredClusterTests),
         nameof(WatchTests), nameof(AlarmTests), nameof(SecretRotationTests), nameof(MembershipTests), nameof(RunbookCommandTests),
         nameof(HistoryTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(DiscoveryTests), nameof(CheckTests),
