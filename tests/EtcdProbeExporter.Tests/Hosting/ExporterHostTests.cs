@@ -53,7 +53,10 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
     public async Task Reloading_a_changed_cluster_leaves_no_gap_in_its_series(int reloads)
     {
         Start(TextWriter.Null);
-        await ScrapeUntilAsync(scrape => scrape.Value(Writable) == 1 && IsDiscovered(scrape, _peer));
+
+        // The leader is unknown until the discovered member has reported its status.
+        await ScrapeUntilAsync(
+            scrape => scrape.Value(Writable) == 1 && IsDiscovered(scrape, _peer) && scrape.Samples("etcd_probe_member_info").Count() == 2);
 
         for (var i = 0; i < reloads; i++)
         {
