@@ -1,12 +1,12 @@
-using System.Collections.Concurrent;
+using System.Collections.Frozen;
 using System.Text.RegularExpressions;
+using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Alerting;
 
 /// <summary>
-/// The first steps for an alert, parsed from the <c>Do now</c> section of its runbook. The section contains either a single step or a list.
-/// Each list item starts with the cases that it applies to, and the last item starts with <c>otherwise</c>. Findings, alert descriptions
-/// and runbook pages take their first step from this class.
+/// The first steps for an alert, from <c>Templates/first-steps.yml</c>. Findings, alert descriptions and runbook pages take their first
+/// step from this class.
 /// </summary>
 internal sealed partial class RunbookSteps
 {
@@ -15,9 +15,8 @@ internal sealed partial class RunbookSteps
 
     public const string SectionTitle = "Do now";
 
-    private const string DefaultCase = "otherwise";
-
-    private static readonly ConcurrentDictionary<string, RunbookSteps> Cache = new(StringComparer.Ordinal);
+    private static readonly FrozenDictionary<string, RunbookSteps> ByAlertName = ShippedFiles.ReadYamlTemplate("first-steps.yml")
+        .ToFrozenDictionary(alert => alert.Key, alert => FromYaml((YamlMappingNode)alert.Value), StringComparer.Ordinal);
 
     /// <summary>Maps each placeholder to the Prometheus template that replaces it in an alert description.</summary>
     private static readonly Dictionary<string, string> ProbeLabelTemplates = new(StringComparer.Ordinal)
@@ -41,22 +40,8 @@ internal sealed partial class RunbookSteps
 
     public IReadOnlyList<RunbookStep> Steps { get; }
 
-    /// <summary>Returns the cached steps for the alert with the given name.</summary>
-    public static RunbookSteps ForAlert(string alertName) =>
-        Cache.GetOrAdd(alertName, static name => Parse(ShippedFiles.FindRunbook(name) ?? ""));
-
-    /// <summary>Parses the Markdown of a runbook. The result has no steps if the section is missing.</summary>
-    public static RunbookSteps Parse(string runbook)
-    {
-        var start = runbook.IndexOf($"\n## {SectionTitle}\n", StringComparison.Ordinal);
-        var section = start < 0 ? "" : runbook[(start + SectionTitle.Length + 5)..];
-        var end = section.IndexOf("\n## ", StringComparison.Ordinal);
-        var lines = (end < 0 ? section : section[..end])
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        return new RunbookSteps([.. lines.Select(line => ListItemRegex().Match(line) is { Success: true } item
-            ? new RunbookStep(item.Groups[1].Value.Split(", "), item.Groups[2].Value)
-            : new RunbookStep([DefaultCase], line))]);
-    }
+    /// <summary>Returns the steps for the alert with the given name. An unknown name has no steps.</summary>
+    public static RunbookSteps ForAlert(string alertName) => ByAlertName.GetValueOrDefault(alertName) ?? new RunbookSteps([]);
 
     /// <summary>
     /// Returns the text for the first of the given cases that has a step, or the default text if none does. Placeholders are not replaced.
@@ -74,8 +59,8 @@ internal sealed partial class RunbookSteps
     public string GetDescriptionTemplate(Alert alert) =>
         FillPlaceholders(Steps[^1].Text, name => (alert.HasNodeLabel ? TargetLabelTemplates : ProbeLabelTemplates)[name]);
 
-    [GeneratedRegex("^- ([a-z_]+(?:, [a-z_]+)*): (.+)$")]
-    private static partial Regex ListItemRegex();
+    private static RunbookSteps FromYaml(YamlMappingNode steps) =>
+        new([.. steps.Select(step => new RunbookStep(step.Key.ToString().Split(", "), step.Value.ToString()))]);
 
     [GeneratedRegex(@"\{(endpoint|member|node|cluster)\}")]
     private static partial Regex PlaceholderRegex();

@@ -3,18 +3,15 @@ using EtcdProbeExporter.Alerting;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
-/// <summary>Tests the first steps that alerts and findings take from the runbooks.</summary>
+/// <summary>Tests the first steps that alerts and findings take from first-steps.yml.</summary>
 public sealed class RunbookStepsTests
 {
     public static TheoryData<string> AlertNames { get; } = [.. AlertCatalog.All.Select(alert => alert.Name).Distinct()];
 
     [Theory]
     [MemberData(nameof(AlertNames))]
-    public void Every_runbook_starts_with_one_short_first_step_per_case(string name)
+    public void Every_alert_has_one_short_first_step_per_case(string name)
     {
-        var runbook = File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", name + ".md"));
-
-        runbook.Should().StartWith($"# {name}\n\n## Do now\n");
         RunbookSteps.ForAlert(name).Steps.Should().NotBeEmpty().And.AllSatisfy(step =>
         {
             step.Text.Should().MatchRegex("^[A-Z].*[^.]\\.$").And.NotContain("`");
@@ -63,10 +60,6 @@ public sealed class RunbookStepsTests
         steps.GetText(["unclear", "write_stalled"]).Should().Be(steps.Steps[^1].Text);
     }
 
-    [Theory]
-    [InlineData("", "")]
-    [InlineData("# A\n\n## Do now\nGo.\n\n## More\nStay.\n", "Go.")]
-    [InlineData("# A\n\n## Do now\n- disk: Stop.\n- otherwise: Go.", "Go.")]
-    public void Unknown_case_returns_the_default_step_or_an_empty_string(string runbook, string expected) =>
-        RunbookSteps.Parse(runbook).GetText(["x"]).Should().Be(expected);
+    [Fact]
+    public void Unknown_alert_has_no_step() => RunbookSteps.ForAlert("NoSuchAlert").GetText(["x"]).Should().BeEmpty();
 }

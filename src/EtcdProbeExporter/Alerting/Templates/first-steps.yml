@@ -1,0 +1,177 @@
+# The first step for each alert. A key lists the causes that a step applies to; "otherwise" is the default and ends the alert description.
+# {endpoint}, {member}, {node} and {cluster} are replaced with their values.
+EtcdAlarmCorrupt:
+  data_differ: "Replace member {member}: its data differs from all other members. Back up its data directory, remove the member, and add it again with an empty data directory."
+  data_agree: "Disarm the alarm with etcdctl alarm disarm. The exporter compared the hashes of all members, and they match."
+  only_member: "Disarm the alarm with etcdctl alarm disarm. The cluster has no other member whose data could differ."
+  alarm_is_over: "Stop member {member} on node {node}: it still reports an alarm that the other members have cleared. Check its disk and network, then start it again."
+  alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
+  otherwise: "Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+EtcdAlarmNoSpace:
+  alarm_is_over: "Stop member {member} on node {node}: it still reports an alarm that the other members have cleared. Check its disk and network, then start it again."
+  alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
+  space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
+  no_space: "Free database space: compact, and if the size in use stays near the quota, delete keys or raise the quota. Then defragment one member at a time, the leader last, and disarm the alarm."
+  otherwise: "Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
+EtcdBackendCommitSlow:
+  otherwise: "Find and stop other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+EtcdBackupOld:
+  not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
+  otherwise: "Take a manual backup of cluster {cluster} with etcdctl snapshot save. Then find out why the scheduled backup is missing."
+EtcdBackupSmall:
+  otherwise: "Check the latest backup of cluster {cluster} with etcdutl snapshot status. If it is damaged, take a new backup."
+EtcdCertificateExpiring:
+  client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring. etcd loads a renewed certificate without a restart, but needs one for a new CA."
+  peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring. etcd loads a renewed certificate without a restart, but needs one for a new CA."
+  credentials: "Correct the exporter's credential files: the CA, certificate and key must match. The exporter reloads them automatically."
+  otherwise: "Renew the exporter's client certificate for cluster {cluster}. The exporter reloads the files automatically."
+EtcdClusterReadsFailing:
+  otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
+EtcdClusterWritesFailing:
+  otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
+EtcdConsistencyViolation:
+  data_differ: "Replace member {member}: its data differs from all other members. Back up its data directory, remove the member, and add it again with an empty data directory."
+  otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members with etcdctl endpoint hashkv."
+EtcdDatabaseFillingUp:
+  otherwise: "Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+EtcdDatabaseFragmented:
+  otherwise: "Defragment member {member} during low traffic, while all other members are healthy. The member serves no requests during defragmentation."
+EtcdDatabaseGrowing:
+  otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction. Otherwise, find the client whose data keeps growing."
+EtcdDatabaseQuotaLow:
+  otherwise: "Compact, then defragment one member at a time, the leader last. If the data is needed, raise the quota."
+EtcdDiskSpaceLow:
+  otherwise: "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the data directory."
+EtcdDiskStalled:
+  otherwise: "Stop member {member} on node {node}: its disk is hung. It serves no writes and does not participate in quorum. Stopping it lets clients with other endpoints fail over."
+EtcdEndpointDown:
+  frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
+  silent_alone: "Cause not determined. Run etcdctl endpoint status on node {node}. If member {member} responds there, check the network path to {endpoint}; otherwise check its process and log output."
+  silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}. Repeated elections mean that it is waiting for a quorum, and no recent output suggests a hung process."
+  cannot_join: "Repair the peer network (port 2380) between node {node} and the other members. Member {member} is running, but serves no clients until it has caught up."
+  down, unreachable: "Start member {member} on node {node} if it is not running. If it is running, restore connectivity to {endpoint}: check firewalls and routes."
+  down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its disk stalled before it went down."
+  cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies, routes and the network of node {node}. Do not restart member {member}; it may be healthy."
+  removed: "Correct the exporter's configuration: remove {endpoint}. Its member was removed from the cluster."
+  closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."
+  no_backend: "Restore connectivity from {endpoint} to the members. The endpoint is a proxy or load balancer with no available backend."
+  part_hangs: "Check each member behind {endpoint} at its own address. One of them is likely unresponsive, so clients routed to it hang."
+  name_server_silent: "Repair the DNS server that the exporter uses. Do not restart the members; they may be healthy."
+  name_unknown: "Correct the host name of {endpoint} in the exporter's configuration or in DNS. Do not restart the member; it may be healthy."
+  wrong_scheme: "Correct the scheme of {endpoint} in the exporter's configuration: https:// if it uses TLS, otherwise http://."
+  not_etcd: "Correct the port of {endpoint} in the exporter's configuration. It must be etcd's client port, usually 2379."
+  no_client_certificate: "Correct the exporter's credentials: {endpoint} requires a client certificate. Set cert_file and key_file, or --cert and --key."
+  client_certificate_expired: "Renew the exporter's client certificate. The exporter reloads the files automatically, and etcd needs no change."
+  client_certificate_refused: "Correct the exporter's client certificate. It must allow client authentication and be signed by a CA that {endpoint} trusts."
+  certificate_expired: "Renew the server certificate of {endpoint}. etcd loads a renewed certificate without a restart."
+  certificate_of_another_name: "Correct the exporter's configuration: address {endpoint} by a name listed in its certificate, or set server_name to such a name."
+  certificate_untrusted: "Correct the exporter's credentials: set ca_file or --cacert to the CA of {endpoint}."
+  no_user: "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user."
+  unauthorized: "Correct the password or role of the exporter's etcd user. Do not restart etcd; other clients may be unaffected."
+  tls_error: "Inspect the TLS handshake of {endpoint} with openssl s_client. The handshake fails, so the state of the member is unknown."
+  leader_changed: "Wait for the next probes. Member {member} has a leader again and needs no action."
+  cut_from_peers, no_leader: "Repair the peer network (port 2380) between node {node} and the other members. Member {member} is cut off from them."
+  defragmenting: "Wait until member {member} has finished defragmenting. Until then, do not restart it or defragment another member."
+  not_judged: "Wait for the first probes of {endpoint}. They complete within one interval plus the timeout."
+  unknown: "Check the latest probe results of {endpoint} on the status page; they are inconsistent. Do not restart member {member}."
+  otherwise: "Read the log output of member {member} on node {node} to find out why it is flapping. Do not restart the other members."
+EtcdEndpointReadStalled:
+  part_hangs: "Check each member behind {endpoint} at its own address. Reads likely hang on one of them, which affects every client routed to it."
+  reads_wait: "Repair the peer network (port 2380) between node {node} and the other members. The leader's responses are not arriving; check the MTU."
+  reads_hang: "Start or restart the reader of etcd's log output on node {node} (systemd-journald or the container runtime). Blocked log output likely stalls member {member}."
+  otherwise: "Cause not determined. Read the log output of member {member} on node {node}. ReadIndex warnings point to the peer network, and no recent output suggests that it is blocked."
+EtcdEndpointWriteStalled:
+  entries_lost: "Repair the peer network (port 2380) between node {node} and the other members. Heartbeats arrive but large packets do not; check the MTU."
+  log_unread: "Start or restart the reader of etcd's log output on node {node} (systemd-journald or the container runtime). Blocked log output likely stalls member {member}."
+  log_stands: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors."
+  disk_hangs, log, disk: "Stop member {member} on node {node}: its disk is hung. It serves no writes and does not participate in quorum. Stopping it lets clients with other endpoints fail over."
+  database_hangs, database: "Stop member {member} on node {node} so that its clients can fail over: its backend commits are blocked. Fix or replace the disk, then start the member again."
+  applies_nothing, apply: "Wait, and do not restart member {member}. It is likely applying a large delete or compaction, which would start over after a restart."
+  apply_hangs: "Cause not determined. Check the CPU and the database disk of node {node}, and whether member {member} still writes log output."
+  backend_hangs, backend: "Wait 2 minutes: member {member} may be defragmenting. If it is not, its disk is likely hung; check the disk of node {node}."
+  nothing_applied, cluster: "Wait, and do not restart any member. All members are likely applying a large delete or compaction, which would start over after a restart."
+  nothing_committed: "Cause not determined. Read the leader's log output: slow fdatasync points to the disks. If there is none, test the peer network (port 2380) with large packets to check the MTU."
+  rejoins: "Wait 30 seconds. Member {member} recently had no leader, and its peer connections can take that long to recover."
+  slow_peers: "Repair the peer network (port 2380) of node {node}, or of the leader if several members are slow. Disks are fast, so the likely cause is packet loss, latency or an overloaded etcd."
+  crawls: "Reduce I/O load on the disk of node {node}. The metrics of member {member} show slow fsyncs."
+  part_hangs: "Check each member behind {endpoint} at its own address. Writes likely hang on one of them, which affects every client routed to it."
+  otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, and peer errors point to the network."
+EtcdFaultToleranceExhausted:
+  otherwise: "Repair the unavailable member. Do not restart or upgrade any other member until it is back."
+EtcdFrequentLeaderChanges:
+  otherwise: "Compare the members on the Disk and network dashboard, and reduce the load on the slowest one."
+EtcdHeartbeatsLate:
+  otherwise: "Reduce other disk and CPU load on node {node}. If etcd has a CPU limit, remove it."
+EtcdLargePacketsLost:
+  otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP."
+EtcdLearnerLagging:
+  behind: "Check whether member {member} is catching up. If it is not, check the disk of node {node} and its network path to the leader."
+  otherwise: "Promote member {member} with etcdctl member promote, or remove it if it is not needed."
+EtcdLeaseFailing:
+  not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
+  ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd if it is older than 3.4.31 or 3.5.13, which can expire leases early."
+  leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. Repair the leader first; the peer network needs no change."
+  otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, stop the client that creates them. Otherwise, transfer leadership to another member."
+EtcdMemberListMismatch:
+  not_probed, learner_not_probed: "Add the missing member to the exporter's endpoints for cluster {cluster}, or set discover: true to follow the member list."
+  not_in_member_list: "Correct the exporter's configuration: delete the endpoint of the removed member."
+  never_started: "Start the newly added member. Until then, it counts toward the quorum size but cannot vote. Removing it instead works only while the cluster has quorum."
+  learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
+  duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
+  foreign, foreign_cluster: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
+  otherwise: "Compare etcdctl member list with the exporter's endpoints. Correct the exporter's configuration, not the member list."
+EtcdNoLeader:
+  otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
+EtcdPeerNetworkSlow:
+  otherwise: "Check the network link of node {node}. A 100 Mbit link, interface errors or a saturated uplink slow down every write."
+EtcdProbeBucketsMissing:
+  otherwise: "Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
+EtcdProbeConfigRefused:
+  otherwise: "Correct the configuration errors listed in the exporter's log output. By default, the exporter reloads the file within 30 seconds, without a restart."
+EtcdProbeDiskSlow:
+  otherwise: "Find the other processes that write to the disk of that node, and stop them or move them to another disk."
+EtcdProbeExporterDown:
+  otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
+EtcdProbeExporterIsolated:
+  otherwise: "Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not restart etcd because of this alert."
+EtcdProbeInternalError:
+  otherwise: "Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
+EtcdProbeSlowWrites:
+  slow_no_more: "Wait. Writes through {endpoint} are completing in time again."
+  part_slow: "Check each member behind {endpoint} at its own address to find the slow one."
+  slow_way: "Restore normal network latency to {endpoint}. Requests that need no disk are also slow, so the likely cause is packet loss, network delay or a CPU shortage on node {node}."
+  slow_peers: "Repair the peer network (port 2380) of node {node}, or of the leader if several members are slow. Disks are fast, so the likely cause is packet loss, latency or an overloaded etcd."
+  slow_with_leader: "Check the leader first, because it is also slow. Writes through every member wait for the leader's disk."
+  slow, slow_writes: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, and peer errors point to the network."
+  otherwise: "Reduce I/O load on the disk of node {node}, such as a backup job or a noisy neighbor. If all endpoints are slow, start with the leader's node."
+EtcdProbeStale:
+  otherwise: "Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+EtcdProbeWatchdog:
+  otherwise: "No action is needed. This alert always fires; only its absence indicates a problem."
+EtcdQuorumLost:
+  otherwise: "Bring the unavailable members back, starting with the easiest. Do not delete any data directory. The cluster recovers as soon as a majority is running."
+EtcdSnapshotSendFailing:
+  otherwise: "Free disk space on the member that receives the snapshot. It needs twice the size of the database."
+EtcdSplitBrain:
+  suspected: "Wait 1 minute, then run etcd-probe-exporter check again. An election in progress may resolve this. Do not restart or remove any member."
+  otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
+EtcdStaleLeader:
+  cluster: "Stop the member that claims leadership at the lowest term, as shown by etcd-probe-exporter check. It cannot commit writes."
+  otherwise: "Stop member {member} on node {node} if it keeps claiming leadership. It cannot commit writes and does not participate in quorum."
+EtcdTermDivergence:
+  otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
+EtcdVersionsDiffer:
+  loses_data: "Compare the members' data with etcdctl endpoint hashkv. Then upgrade one member at a time to the fixed patch release or later."
+  otherwise: "Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
+EtcdWalFsyncSlow:
+  otherwise: "Find and stop other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+EtcdWatchStalled:
+  otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
+EtcdWatchStarved:
+  otherwise: "Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or 3.5.8 and later), one member at a time, starting on {node}. /health and /metrics move to that listener."
+EtcdWatchersSlow:
+  otherwise: "Find the client that is not reading its watches: on node {node}, ss -tn shows a full Send-Q. Restart that client, not the member."
+EtcdWriteErrorBudgetBurn:
+  otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+EtcdWriteLatencyBudgetBurn:
+  otherwise: "Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
