@@ -711,8 +711,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ if $labels.etcd_member }} on member {{ $labels.etcd_member }}
             (endpoint {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
-            {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Free database space: compact, then defragment
-            one member at a time, the leader last. Disarm the alarm afterward.
+            {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Compare the database size with the size in use.
+            If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1027,8 +1027,8 @@ groups:
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}): the database is at {{ $value | humanizePercentage }} of its quota, and etcd
-            rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and
-            defragment one member at a time, the leader last.
+            rejects all writes at 100%. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if
+            the size in use is well below the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1055,8 +1055,8 @@ groups:
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last
-            hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one
-            member at a time, the leader last.
+            hour's growth rate. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size
+            in use is well below the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter

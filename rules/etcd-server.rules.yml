@@ -270,8 +270,9 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
-            {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Compact, then defragment
-            one member at a time, the leader last. If the data is needed, raise the quota.
+            {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
+            database, then compact, delete keys or raise the quota. Defragmentation helps only if the size in use is well below
+            the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -296,8 +297,8 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
-            {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client
-            that is filling the database. Then compact, and defragment one member at a time, the leader last.
+            {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
+            database, and stop its growth. Defragmentation helps only if the size in use is well below the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -323,8 +324,8 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database will reach its
-            quota in {{ $value | humanizeDuration }} at the last hour's growth rate. Do now: Find and stop the client that is
-            filling the database. Then compact, and defragment one member at a time, the leader last.
+            quota in {{ $value | humanizeDuration }} at the last hour's growth rate. Do now: Find what fills the database, and
+            stop its growth. Defragmentation helps only if the size in use is well below the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter

@@ -758,7 +758,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
+              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Compare the database size with the size in use. If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 12m
@@ -781,7 +781,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
+              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Compare the database size with the size in use. If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
   - name: 'EtcdAlarmCorrupt fires once per member, regardless of which endpoints report the alarm, and resolves'

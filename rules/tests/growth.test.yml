@@ -93,7 +93,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7h38m
@@ -102,13 +102,13 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is about to reach its quota."
-              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database is at 96.83% of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database is at 96.83% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h30m
@@ -135,7 +135,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7h38m
@@ -144,13 +144,13 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is about to reach its quota."
-              description: "Member a:2379 (m1, node a, cluster prod): the database is at 96.83% of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              description: "Member a:2379 (m1, node a, cluster prod): the database is at 96.83% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h30m

@@ -108,19 +108,12 @@ internal static class ClusterFindings
                         EndpointCauses.StaleLeader,
                         claim.Endpoint,
                         $"{claim.Endpoint} ({claim.MemberName}) is a stale leader at term {claim.Term}, and the cluster follows "
-                            + $"{trueLeader}",
-                        DescribeStaleLeaderCause(state, claim));
+                            + trueLeader);
                 }
 
                 break;
         }
     }
-
-    // A partitioned leader steps down within two election timeouts. A leader that cannot write its WAL cannot step down.
-    private static string DescribeStaleLeaderCause(ClusterState state, LeaderClaim claim) =>
-        state.FindEndpoint(claim.Endpoint)?.Stall is StallLocation.Log or StallLocation.Disk
-            ? "its disk is likely stalled"
-            : "it is likely stalled or partitioned from its peers";
 
     private static IEnumerable<Finding> CheckViolations(ClusterState state) =>
         state.Violations.Where(v => state.TakenAt - v.At < ReportingDuration).Select(v => CreateFinding(
@@ -178,10 +171,20 @@ internal static class ClusterFindings
                 $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
         }
 
-        foreach (var name in mismatch.NeverStarted)
+        foreach (var member in view.MemberList?.Where(m => m.NeverStarted) ?? [])
         {
-            yield return CreateFinding(LatentCauses.NeverStarted,
-                $"member {name} was added but has never started", "it counts toward the quorum size but cannot vote until it starts");
+            // The member has no name until it starts, so only its peer URL tells an operator which node it is.
+            yield return CreateFinding(
+                LatentCauses.NeverStarted,
+                $"{(member.IsLearner ? "learner" : "member")} {MemberNames.Format(member.Id, view.MemberList)} was added but has never "
+                    + "started",
+                member.PeerUrls.Count > 0 ? $"peer URL {string.Join(", ", member.PeerUrls)}" : "");
+        }
+
+        if (view.Voters is { Count: 2 } && mismatch.NeverStarted.Count == 0)
+        {
+            yield return CreateNote(
+                AlertCatalog.FaultToleranceExhausted, "the cluster has two voting members, so the failure of either one stops all writes");
         }
 
         foreach (var endpoint in mismatch.LearnerDisagrees)

@@ -24,17 +24,17 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
 
     /// <summary>Diagnoses a cluster state without history. The result never advises stopping, restarting or replacing a member.</summary>
     /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
-    public static Diagnosis Diagnose(ClusterState state, params IEnumerable<Finding> exporterFindings) =>
+    public static Diagnosis Diagnose(ClusterState state, params IReadOnlyList<Finding> exporterFindings) =>
         Diagnose(state, DisruptionMemory.None, exporterFindings);
 
     /// <param name="memory">The <see cref="Memory"/> of the previous diagnosis.</param>
     /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
-    public static Diagnosis Diagnose(ClusterState state, DisruptionMemory memory, params IEnumerable<Finding> exporterFindings)
+    public static Diagnosis Diagnose(ClusterState state, DisruptionMemory memory, params IReadOnlyList<Finding> exporterFindings)
     {
         var observed = ClusterFindings.Evaluate(state)
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
             .Concat(exporterFindings)
-            .Select(finding => memory.Recall(finding, state))
+            .Select(finding => DiskSpaceFinding.Explain(memory.Recall(finding, state), state, exporterFindings))
             .ToList();
         var gate = DisruptionGate.Evaluate(memory, state, observed);
         var findings = observed
@@ -47,7 +47,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         // cannot see the other findings.
         return new Diagnosis(state, [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)], firstStep)
         {
-            Memory = gate.Memory,
+            Memory = gate.Memory.RecordDiskStalls(observed, state),
         };
 
         static bool IsConsequence(Finding finding) => finding is { Cause.Specificity: Specificity.Consequence, Endpoint: null };

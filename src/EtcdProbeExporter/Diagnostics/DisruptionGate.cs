@@ -35,12 +35,7 @@ internal static class DisruptionGate
             .OrderBy(f => f.Cause!.Specificity).DistinctBy(f => f.Endpoint)
             .Select(f => (Endpoint: state.FindEndpoint(f.Endpoint)!, Cause: f.Cause!)).ToList();
         var (suspects, denials) = (previous.Clear(), ImmutableDictionary<string, GateDenial>.Empty);
-        var next = memory with
-        {
-            EvaluatedAt = now,
-            StalledDisks = memory.StalledDisks.Except(
-                memory.StalledDisks.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true })),
-        };
+        var next = memory with { EvaluatedAt = now };
         (string Endpoint, RemediationAction Action)? approved = null;
         foreach (var (endpoint, cause) in candidates)
         {
@@ -71,11 +66,7 @@ internal static class DisruptionGate
             else
             {
                 approved = (endpoint.Label, cause.Action);
-                next = next with
-                {
-                    LastAdvised = new AdvisedDisruption(id, now, IsReplacement(cause) ? state.HashComparison : null),
-                    StalledDisks = EndpointCauses.IsDiskStall(cause) ? next.StalledDisks.Add(endpoint.Label) : next.StalledDisks,
-                };
+                next = next with { LastAdvised = new AdvisedDisruption(id, now, IsReplacement(cause) ? state.HashComparison : null) };
             }
         }
 
@@ -87,8 +78,8 @@ internal static class DisruptionGate
     private static GateDenial? FindBroaderProblem(ClusterState state, IReadOnlyList<Finding> findings) =>
         findings.Any(f => f.Expiry is { HasExpired: true }) ? GateDenial.ExpiredCertificate
         : state.SplitBrain.State is SplitBrainState.Suspected or SplitBrainState.Confirmed ? GateDenial.SplitBrain
-        : state.View.FailureTolerance < 0 || !state.View.HasEffectiveLeader
-            ? state.Probes.IsWritable == true ? GateDenial.NeededForQuorum : GateDenial.NoQuorum
+        : state.View.FailureTolerance < 0 && state.Probes.IsWritable != true ? GateDenial.NoQuorum
+        : state.View.FailureTolerance < 0 || !state.View.HasEffectiveLeader ? GateDenial.NeededForQuorum
         : null;
 
     /// <summary>

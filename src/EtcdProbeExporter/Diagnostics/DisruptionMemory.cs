@@ -32,33 +32,63 @@ internal sealed record DisruptionMemory(TimeSpan Interval, TimeSpan Timeout)
     /// <summary>The most recent disruptive step that passed the gate, or null if none has.</summary>
     public AdvisedDisruption? LastAdvised { get; init; }
 
-    /// <summary>The endpoints whose member was to be stopped for a stalled disk and has not been usable since.</summary>
-    public ImmutableHashSet<string> StalledDisks { get; init; } = [];
+    /// <summary>
+    /// The endpoints whose member had a confirmed disk stall and has not been usable since, and when the stall was last diagnosed.
+    /// </summary>
+    public ImmutableDictionary<string, Instant> StalledDisks { get; init; } = ImmutableDictionary<string, Instant>.Empty;
 
     /// <summary>Replaces the cause of a finding if earlier evaluations explain it better than the current samples do.</summary>
     public Finding Recall(Finding finding, ClusterState state)
     {
-        if (state.FindEndpoint(finding.Endpoint) is not { } endpoint)
+        if (state.FindEndpoint(finding.Endpoint) is not { } endpoint || finding.Cause is not { } cause)
         {
             return finding;
         }
 
-        if ((finding.Cause == EndpointCauses.Down || finding.Cause == EndpointCauses.Unreachable) && StalledDisks.Contains(endpoint.Label))
+        // A stall that was traced to the disk stays a disk stall while the samples are inconclusive, as when Status starts to hang too.
+        if (IsInconclusive(cause, endpoint) && WasJustDiagnosedWithDiskStall(endpoint.Label, state.Probes.TakenAt))
         {
-            var cause = EndpointCauses.DownAfterDiskStall;
-            return finding with
-            {
-                Cause = cause,
-                Summary = $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} {cause.PresentTense}",
-            };
+            return finding with { Cause = EndpointCauses.DiskStalled };
         }
 
-        // A stall that was already traced to the disk does not become a possible defragmentation when Status starts to hang too.
-        return finding.Cause == EndpointCauses.BackendStalled && Suspects.GetValueOrDefault(endpoint.Label) is { } suspect
-            && EndpointCauses.IsDiskStall(suspect.Cause)
-            ? finding with { Cause = suspect.Cause }
+        if (!StalledDisks.TryGetValue(endpoint.Label, out var diagnosedAt))
+        {
+            return finding;
+        }
+
+        if (cause == EndpointCauses.Down || cause == EndpointCauses.Unreachable)
+        {
+            return finding.WithCause(EndpointCauses.DownAfterDiskStall, state);
+        }
+
+        // After its disk recovers, a member responds to heartbeats before it receives the entries or the snapshot that it missed.
+        return cause == EndpointCauses.EntriesNotAppended && state.Probes.TakenAt - diagnosedAt < EndpointCauses.CatchUpGracePeriod
+            ? finding.WithCause(EndpointCauses.Rejoining, state)
             : finding;
     }
+
+    /// <summary>
+    /// Remembers the disk stalls that have lasted for <see cref="HoldDuration"/>, whether or not the gate approved a stop. An operator may
+    /// stop the member in either case.
+    /// </summary>
+    public DisruptionMemory RecordDiskStalls(IEnumerable<Finding> findings, ClusterState state)
+    {
+        var recovered = StalledDisks.Keys.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true });
+        var stalled = findings.Where(f => f.Cause == EndpointCauses.DiskStalled).Select(f => state.FindEndpoint(f.Endpoint)!)
+            .Where(e => e.StateDuration >= HoldDuration || StalledDisks.ContainsKey(e.Label)
+                || state.Probes.TakenAt - Suspects.GetValueOrDefault(e.Label)?.Since >= HoldDuration)
+            .Select(e => KeyValuePair.Create(e.Label, state.Probes.TakenAt));
+        return this with { StalledDisks = StalledDisks.RemoveRange(recovered).SetItems(stalled) };
+    }
+
+    /// <summary>Whether the samples neither confirm a blocked WAL write nor show that the WAL has advanced.</summary>
+    private static bool IsInconclusive(Cause cause, EndpointHealth endpoint) =>
+        (cause == EndpointCauses.WalIdle || cause == EndpointCauses.BackendStalled) && endpoint.Stall != StallLocation.Database
+            && !(endpoint.Probes.Storage?.Samples is [var previous, var current] && current.HasWalAdvancedSince(previous));
+
+    private bool WasJustDiagnosedWithDiskStall(string endpoint, Instant now) =>
+        Suspects.GetValueOrDefault(endpoint)?.Cause == EndpointCauses.DiskStalled
+            || (StalledDisks.TryGetValue(endpoint, out var at) && at == EvaluatedAt && now - at <= MaxSampleAge);
 }
 
 /// <summary>A member for which there has been evidence in every evaluation since <paramref name="Since"/>.</summary>

@@ -102,21 +102,20 @@ internal static class EndpointFindings
             _ when cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name || cause.Name == EndpointCauses.StaleNoSpaceAlarm.Name
                 || cause.Name == EndpointCauses.NoSpaceAlarmDisarmed.Name => description,
             _ when cause == EndpointCauses.SpaceAvailable =>
-                (description.Item1, $"etcd rejects writes until the alarm is disarmed{DescribeDatabaseSize(probes)}"),
-            _ when cause == EndpointCauses.WritesTimeOutOnPeerNetwork || cause == EndpointCauses.ProlongedApplyStall
-                || cause == EndpointCauses.Rejoining => description,
+                (description.Item1, DescribeDatabaseSize(probes)),
+            _ when cause == EndpointCauses.WritesTimeOutOnPeerNetwork || cause == EndpointCauses.Rejoining => description,
             _ when cause == EndpointCauses.SlowPeerNetwork && StallMessages.DescribeSlowEndpoint(endpoint, state) is var slow =>
-                (slow.Summary, $"{slow.Evidence}. The members' metrics show no slow disk"),
+                (slow.Summary, $"{slow.Evidence}; no member has slow fsyncs"),
             _ when endpoint.Traits.HasStallLocation => StallMessages.DescribeWriteStall(endpoint, state),
             EndpointState.Slow => StallMessages.DescribeSlowEndpoint(endpoint, state),
             EndpointState.ReadStalled => StallMessages.DescribeReadStall(endpoint, state),
             EndpointState.WatchStalled => StallMessages.DescribeWatchStall(endpoint, state),
             EndpointState.NoSpace => (
                 $"{endpointName} has a NOSPACE alarm ({DescribeAlarm(probes, AlarmKind.NoSpace, state)})",
-                $"etcd rejects writes until space is freed and the alarm is disarmed{DescribeDatabaseSize(probes)}"),
+                DescribeDatabaseSize(probes)),
             EndpointState.Corrupt => (
                 $"{endpointName} has a CORRUPT alarm ({DescribeAlarm(probes, AlarmKind.Corrupt, state)})",
-                "etcd reported inconsistent data between members. Read the runbook before you restart or defragment a member"),
+                "etcd reported inconsistent data between members"),
             EndpointState.Foreign => (
                 $"{endpointName} {cause.PresentTense}",
                 $"its cluster ID is {FormatClusterId(probes.Status?.ClusterId)}, and that of the other endpoints is "
@@ -133,8 +132,8 @@ internal static class EndpointFindings
     }
 
     private static string DescribeDatabaseSize(EndpointSnapshot probes) => probes.Status is not { } status ? ""
-        : $". Database size: {DisplayFormat.FormatBytes(status.DbSize)}, in use: {DisplayFormat.FormatBytes(status.DbSizeInUse)}"
-            + (status.DbSizeQuota is { } quota ? $", quota: {DisplayFormat.FormatBytes(quota)}" : "");
+        : $"database size {DisplayFormat.FormatBytes(status.DbSize)}, in use {DisplayFormat.FormatBytes(status.DbSizeInUse)}"
+            + (DatabaseQuota.Find(probes) is { } quota ? $", quota {DisplayFormat.FormatBytes(quota)}" : "");
 
     private static string FormatClusterId(ulong? id) => id is { } known ? EtcdId.Format(known) : "unknown";
 
@@ -264,13 +263,14 @@ internal static class EndpointFindings
 
     private static IEnumerable<Finding> CheckQuota(EndpointSnapshot probes, ClusterState state)
     {
-        if (probes.Status is { DbSizeQuota: > 0 and var quota, DbSize: var size } && size >= quota * QuotaLowRatio)
+        if (probes.Status is { DbSizeQuota: > 0 and var quota, DbSize: var size, DbSizeInUse: var inUse } && size >= quota * QuotaLowRatio)
         {
             yield return Finding.Create(
                 size > quota * QuotaFullRatio ? LatentCauses.DatabaseFillingUp : LatentCauses.DatabaseQuotaLow,
                 probes.Address.Label,
                 $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its "
-                    + $"{DisplayFormat.FormatBytes(quota)} quota");
+                    + $"{DisplayFormat.FormatBytes(quota)} quota",
+                $"{DisplayFormat.FormatBytes(inUse)} in use");
         }
     }
 }

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -37,6 +38,13 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// that does not affect clients yet, such as a certificate that expires soon.
     /// </summary>
     public bool IsFault { get; init; }
+
+    /// <summary>Returns this finding about an endpoint with another cause, and a summary that states it.</summary>
+    public Finding WithCause(Cause cause, ClusterState state) => this with
+    {
+        Cause = cause,
+        Summary = $"{DisplayFormat.FormatEndpoint(state.FindEndpoint(Endpoint)!.Probes, state.View)} {cause.PresentTense}",
+    };
 
     /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
     public static Finding Create(Cause cause, string? endpoint, string summary, string evidence = "") =>

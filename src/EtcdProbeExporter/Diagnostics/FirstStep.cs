@@ -8,7 +8,7 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
-/// The recommended first step: an action, its target, and the runbook's text with this cluster's names filled in. The step must be safe to
+/// The recommended first step: an action, its target, and its text with this cluster's names filled in. The step must be safe to
 /// follow without any other knowledge, so it stops, restarts or replaces a member only if <see cref="DisruptionGate"/> has approved that.
 /// </summary>
 internal sealed record FirstStep(Cause Cause, string Text)
@@ -44,7 +44,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var (member, node) = endpoint is null ? ("", "")
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
-        var template = denial is { } reason ? $"{GetInvestigation(cause)} {DescribeDenial(reason)}" : cause.StepTemplate;
+        var template = denial is { } reason ? DescribeDeniedStep(cause, reason) : cause.StepTemplate;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
         {
             Action = denial is null ? cause.Action : RemediationAction.Look,
@@ -72,7 +72,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// </summary>
     public static FirstStep? SelectMostUrgent(IReadOnlyList<Finding> findings, ClusterState state) => findings
         .Where(finding => finding is { Step: not null, Cause: not null })
-        .OrderBy(finding => !ExplainsOutage(finding, findings, state))
+        .OrderBy(finding => !ExplainsOutage(finding, findings, state) && !PreventsRecovery(finding, findings, state))
         .ThenBy(finding => !finding.IsFault)
         .ThenBy(finding => finding.Cause!.Specificity == Specificity.Consequence)
         .ThenBy(finding => finding.Step!.IsPassive)
@@ -110,7 +110,25 @@ internal sealed record FirstStep(Cause Cause, string Text)
         && !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
         && !findings.Any(other => other.Cause == EndpointCauses.Down);
 
-    /// <summary>Returns the read-only step that replaces a denied disruptive one.</summary>
+    /// <summary>
+    /// Whether the finding is not a fault itself, but keeps a missing member from running: a full disk, or an added member that is the only
+    /// reason for the reduced failure tolerance.
+    /// </summary>
+    private static bool PreventsRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state) =>
+        (finding.Cause == LatentCauses.DiskFull && findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
+            && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk))
+        || (finding.Cause == LatentCauses.NeverStarted && state.View.FailureTolerance <= 0
+            && findings.All(other => !other.IsFault || other.Cause?.Specificity == Specificity.Consequence));
+
+    /// <summary>
+    /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that
+    /// member is stopped, and moving its clients helps as long as the rest of the cluster works.
+    /// </summary>
+    private static string DescribeDeniedStep(Cause cause, GateDenial denial) => $"{GetInvestigation(cause)} {DescribeDenial(denial)}"
+        + (cause == EndpointCauses.DiskStalled && denial is GateDenial.NeededForQuorum or GateDenial.AnotherMember
+            ? " If a Kubernetes API server uses only this member, take it out of its load balancer."
+            : "");
+
     private static string GetInvestigation(Cause cause) => cause.Action switch
     {
         RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --cluster.",

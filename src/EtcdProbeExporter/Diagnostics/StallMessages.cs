@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -6,12 +5,11 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
-/// Describes a member that is stalled, is slow or delivers no watch events: the stall location, the evidence and the impact on the cluster.
+/// Describes a member that is stalled, is slow or delivers no watch events. The evidence is a list of measurements. Candidate causes belong
+/// in the first step, and the impact on clients belongs in the incident's headline.
 /// </summary>
 internal static class StallMessages
 {
-    private const string StillCountsTowardQuorum = "The member still counts toward quorum";
-
     /// <summary>Describes a member that does not complete writes.</summary>
     public static (string Summary, string Evidence) DescribeWriteStall(EndpointHealth endpoint, ClusterState state)
     {
@@ -19,44 +17,30 @@ internal static class StallMessages
         return endpoint.Stall switch
         {
             StallLocation.Apply => (
-                $"{endpointName} is not applying changes (apply_stalled)",
-                $"it persists committed entries but does not apply them{DescribeApplyLag(probes)}. The likely cause is a large delete, a "
-                + $"compaction or a slow CPU. {DescribeClientImpact(state)}. {StillCountsTowardQuorum}"),
-            StallLocation.Defragmentation => (
-                $"{endpointName} is defragmenting its database",
-                $"requests that need the backend are blocked until it finishes. {DescribeClientImpact(state)}. {StillCountsTowardQuorum}"),
-            StallLocation.Log => DescribeStall("its raft index has stopped advancing, so a WAL write is likely blocked"),
-            StallLocation.Database => DescribeStall(
-                "its metrics show WAL writes but no backend commits. The likely cause is a long transaction or the disk that holds the "
-                + $"database. {StillCountsTowardQuorum}"),
-            StallLocation.Disk => DescribeStall("its metrics show no WAL writes and no backend commits, so its disk is likely stalled"),
-            StallLocation.Backend => DescribeStall(
-                $"its backend is blocked, likely by a defragmentation, a snapshot or the disk{DescribeMetricsError(probes)}"),
-            _ when !probes.Kind.RepresentsMember() => DescribeStall("its responses do not show where it is stalled"),
-            _ when probes.Storage is { IsRespondingWithoutWrites: true } storage => DescribeStall(
-                "its metrics show that it responds to the leader's heartbeats, but no entries reach its WAL. Large packets are likely "
-                + (storage.HasSlowReads ? "being dropped" : "being dropped, or its log output is blocked")),
-            _ => DescribeStall("its responses do not show where it is stalled. The likely cause is its disk or the network to its peers"),
+                $"{endpointName} is not applying changes (apply_stalled)", JoinEvidence(DescribeApplyLag(probes), FormatFailures(probes))),
+            StallLocation.Defragmentation => ($"{endpointName} is defragmenting its database", FormatFailures(probes)),
+            StallLocation.Log => DescribeStall(DescribeRaftIndex(probes, state), DescribeWal(probes)),
+            StallLocation.Database => DescribeStall("backend blocked", "WAL writes continue"),
+            StallLocation.Disk => DescribeStall("backend blocked", "no WAL writes"),
+            StallLocation.Backend => DescribeStall("backend blocked", DescribeWal(probes)),
+            _ => DescribeStall(DescribeWal(probes)),
         };
 
-        (string, string) DescribeStall(string location) =>
-            ($"{endpointName} is not completing writes (write_stalled)",
-                JoinSentences(location, FormatFailures(probes), DescribeSuccesses(probes), DescribeClientImpact(state)));
+        (string, string) DescribeStall(params string[] location) => (
+            $"{endpointName} is not completing writes (write_stalled)",
+            JoinEvidence([.. location, FormatFailures(probes), DescribeSuccesses(probes)]));
     }
 
     /// <summary>Describes a cluster in which every voting member persists entries and none applies them; otherwise null.</summary>
     public static string? DescribeClusterApplyStall(ClusterState state) =>
         IsApplyStalledOnAllVoters(state)
-            ? $"all {state.View.Voters!.Count} members persist committed entries, but none applies them. The likely cause is a very "
-                + "large delete or compaction, or slow CPUs. The cluster has quorum and a leader. Writes and linearizable reads are "
-                + "blocked until the entries are applied"
+            ? $"all {state.View.Voters!.Count} members persist committed entries, but none applies them"
             : null;
 
     /// <summary>Describes a cluster in which every voting member responds and none completes a write; otherwise null.</summary>
     public static string? DescribeClusterCommitStall(ClusterState state) =>
         state.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallLocation.Unclear)
-            ? $"all {voters.Count} members respond, but none completes writes. Large messages between the members may be "
-                + "dropped (a wrong MTU), or their disks may be very slow"
+            ? $"all {voters.Count} members respond, but none completes writes"
             : null;
 
     public static bool IsApplyStalledOnAllVoters(ClusterState state) =>
@@ -78,19 +62,15 @@ internal static class StallMessages
         var median = latencies.Count > 0 ? $" (median {DisplayFormat.FormatLatency(latencies[latencies.Count / 2])})" : "";
         return (
             $"{GetPluralName(worst.Operation)} through {DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} are slow{median}",
-            JoinSentences(missed, endpoint.Probes.Kind.RepresentsMember() ? StillCountsTowardQuorum : ""));
+            missed);
     }
 
     public static (string Summary, string Evidence) DescribeReadStall(EndpointHealth endpoint, ClusterState state) => (
         $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is not serving linearizable reads (read_stalled)",
-        JoinSentences(
-            "puts and serializable reads still succeed",
+        JoinEvidence(
             FormatFailures(endpoint.Probes),
-            endpoint.Probes.Storage?.HasSlowReads == true ? "Its metrics show that the leader does not respond to its read requests"
-                : EndpointCauses.Find(endpoint, state) == EndpointCauses.LogOutputBlocksReads
-                    ? "Its metrics count no slow reads, so its log output is likely blocked" : "",
-            "Clients that read through this endpoint, such as an API server, hang",
-            StillCountsTowardQuorum));
+            "puts and serializable reads succeed",
+            endpoint.Probes.Storage?.HasSlowReads == true ? "its ReadIndex requests to the leader time out" : ""));
 
     public static (string Summary, string Evidence) DescribeWatchStall(EndpointHealth endpoint, ClusterState state)
     {
@@ -101,9 +81,7 @@ internal static class StallMessages
         var failure = watch.Last is { } last ? DisplayFormat.FormatFailure(last) : "no recent result";
         return (
             $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is not delivering watch events (watch_stalled)",
-            $"{events} ({failure}). Put and get still succeed. Clients that watch through this "
-                + $"endpoint, "
-            + "such as an API server, see no changes");
+            JoinEvidence($"{events} ({failure})", "puts and gets succeed"));
     }
 
     /// <summary>The failed operations, grouped by outcome: <c>put and get timed out after 5.00 s</c>.</summary>
@@ -129,24 +107,29 @@ internal static class StallMessages
     {
         var succeeded = probes.Operations.Where(o => o.Last is { Succeeded: true } && o.Operation != ProbeOperation.Watch)
             .Select(o => DisplayFormat.FormatOperation(o.Operation)).ToList();
-        return succeeded.Count == 0 ? "Member list requests still succeed"
-            : $"{DisplayFormat.JoinNames(succeeded)} still {(succeeded.Count > 1 ? "succeed" : "succeeds")}";
+        return succeeded.Count == 0 ? "member list requests succeed"
+            : $"{DisplayFormat.JoinNames(succeeded)} {(succeeded.Count > 1 ? "succeed" : "succeeds")}";
     }
 
-    /// <summary>Joins the nonempty sentences. The first one follows a colon, so it is not capitalized.</summary>
-    private static string JoinSentences(string first, params IEnumerable<string> rest) =>
-        first + string.Concat(rest.Where(text => text.Length > 0).Select(text => $". {char.ToUpperInvariant(text[0])}{text[1..]}"));
+    private static string JoinEvidence(params IEnumerable<string> items) => string.Join("; ", items.Where(item => item.Length > 0));
 
-    private static string DescribeClientImpact(ClusterState state) => state.Probes.IsWritable == true
-        ? "Writes fail for clients that use only this endpoint, but succeed through other endpoints"
-        : "Writes fail for clients that use only this endpoint";
+    private static string DescribeApplyLag(EndpointSnapshot probes) =>
+        probes.Status is { } status ? $"applied index {status.RaftAppliedIndex}, raft index {status.RaftIndex}" : "";
 
-    private static string DescribeApplyLag(EndpointSnapshot probes) => probes.Status is { } s && s.RaftIndex > s.RaftAppliedIndex
-        ? $" ({s.RaftIndex - s.RaftAppliedIndex} {(s.RaftIndex - s.RaftAppliedIndex == 1 ? "entry" : "entries")} behind)"
-        : "";
+    private static string DescribeRaftIndex(EndpointSnapshot probes, ClusterState state)
+    {
+        var highest = state.View.Members.Select(member => member.Status.RaftIndex).DefaultIfEmpty().Max();
+        return probes.Status is not { RaftIndex: var index } ? "raft index stopped"
+            : $"raft index stopped at {index}{(highest > index ? $" (cluster at {highest})" : "")}";
+    }
 
-    private static string DescribeMetricsError(EndpointSnapshot probes) =>
-        probes.Storage?.Error is { } error ? $". Its metrics would show which, but they are unavailable ({error})" : "";
+    private static string DescribeWal(EndpointSnapshot probes) => probes.Storage switch
+    {
+        { IsRespondingWithoutWrites: true } => "no WAL writes, but the member responds to heartbeats",
+        { Samples: [var previous, var current] } => current.HasWalAdvancedSince(previous) ? "WAL writes continue" : "no WAL writes",
+        { Error: { } error } => $"member metrics unavailable ({error})",
+        _ => "",
+    };
 
     private static string GetPluralName(ProbeOperation operation) => operation switch
     {

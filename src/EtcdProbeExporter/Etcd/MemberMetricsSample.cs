@@ -28,6 +28,9 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// </summary>
     public double SlowDiskOperations { get; init; }
 
+    /// <summary>The value of <c>etcd_server_quota_backend_bytes</c>, or null if the metric is absent or the quota is disabled.</summary>
+    public long? QuotaBytes { get; init; }
+
     /// <summary>The value of <c>etcd_network_peer_sent_bytes_total</c> for each peer.</summary>
     public IReadOnlyList<double> SentToPeers { get; init; } = [];
 
@@ -72,6 +75,7 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
         private double? _walFsyncs;
         private double _committed;
         private double _slowReads;
+        private double? _quota;
         private double _backendCommits;
         private double _fastDiskOperations;
         private readonly List<double> _sent = [];
@@ -83,6 +87,7 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
             _committed = ParseValue(line, "etcd_server_proposals_committed_total "u8) ?? _committed;
             _walFsyncs = ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_count "u8) ?? _walFsyncs;
             _slowReads = ParseValue(line, "etcd_server_slow_read_indexes_total "u8) ?? _slowReads;
+            _quota = ParseValue(line, "etcd_server_quota_backend_bytes "u8) ?? _quota;
             _backendCommits = ParseValue(line, "etcd_disk_backend_commit_duration_seconds_count "u8) ?? _backendCommits;
             _fastDiskOperations += ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.064\"} "u8)
                 ?? ParseValue(line, "etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.064\"} "u8) ?? 0;
@@ -107,6 +112,7 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
                     CommittedProposals = _committed,
                     SlowReads = _slowReads,
                     SlowDiskOperations = fsyncs + _backendCommits - _fastDiskOperations,
+                    QuotaBytes = _quota > 0 ? (long)_quota : null,
                     SentToPeers = _sent,
                     ReceivedFromPeers = _received,
                 }

@@ -16,7 +16,8 @@ internal sealed class ExporterFindings(Journal? journal = null, DiskProbe? disk 
 
     public IReadOnlyList<Finding> GetFindings()
     {
-        Finding?[] findings = [GetReloadFinding(), journal?.Backlog?.ToFinding(), disk is null ? null : DiskFinding.Evaluate(disk.Current)];
+        Finding?[] diskFindings = disk?.Current is { } current ? [DiskSpaceFinding.Evaluate(current), DiskFinding.Evaluate(current)] : [];
+        Finding?[] findings = [GetReloadFinding(), journal?.Backlog?.ToFinding(), .. diskFindings];
         return [.. findings.OfType<Finding>()];
     }
 

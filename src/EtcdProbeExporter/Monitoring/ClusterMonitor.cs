@@ -233,7 +233,7 @@ internal sealed class ClusterMonitor : IDisposable
 
     private IReadOnlyList<EndpointSnapshot> GetEndpointsDueForSampling() =>
         _storageSampler.GetDueEndpoints(
-            [.. _latest.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics).Select(e => e.Probes)]);
+            [.. _latest.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics || e.NeedsQuota).Select(e => e.Probes)]);
 
     private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
         _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");

@@ -17,7 +17,7 @@ internal sealed class StorageSampler(ClusterContext cluster)
 
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<(string, bool), (Instant FetchedAt, StorageSamples Samples)> _entries = [];
+    private readonly ConcurrentDictionary<(string, bool, bool), (Instant FetchedAt, StorageSamples Samples)> _entries = [];
 
     /// <summary>
     /// Returns the stalled endpoints that are due for a sample, and discards the samples of endpoints that are no longer stalled.
@@ -52,10 +52,10 @@ internal sealed class StorageSampler(ClusterContext cluster)
             ? snapshot : snapshot with { Endpoints = [.. snapshot.Endpoints.Select(e => e with { Storage = FindSamples(e) })] };
 
     /// <summary>
-    /// Samples taken without a leader are keyed separately, because they do not explain a stall after the member has a leader again.
+    /// Samples taken without a leader or during an alarm are keyed separately, because they do not explain a later stall.
     /// </summary>
-    private static (string Label, bool IsLeaderless) GetKey(EndpointSnapshot endpoint) =>
-        (endpoint.Address.Label, endpoint.Status is { HasLeader: false });
+    private static (string Label, bool IsLeaderless, bool HasAlarm) GetKey(EndpointSnapshot endpoint) =>
+        (endpoint.Address.Label, endpoint.Status is { HasLeader: false }, endpoint.Status is { Alarms.Count: > 0 });
 
     private StorageSamples? FindSamples(EndpointSnapshot endpoint) => _entries.GetValueOrDefault(GetKey(endpoint)).Samples;
 }

@@ -87,6 +87,50 @@ public sealed class DisruptionGateTests
     }
 
     [Fact]
+    public void Follower_is_not_stopped_if_its_metrics_are_unavailable()
+    {
+        var state = WithFirstEndpointSamples(
+            CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), StorageSamples.None.WithError("connection refused"));
+
+        new DiagnosisSequence().Run(state, 300).Should()
+            .OnlyContain(d => d.FirstStep!.Text.StartsWith("Cause not", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Member_with_a_blocked_backend_and_a_working_WAL_is_never_stopped() =>
+        new DiagnosisSequence().Run(CreateCluster(Member.BackendStalled, Member.Healthy, Member.Healthy), 300)
+            .SelectMany(GetDisruptedEndpoints).Should().BeEmpty();
+
+    [Fact]
+    public void Member_that_catches_up_after_a_disk_stall_is_not_blamed_on_the_network()
+    {
+        var sequence = new DiagnosisSequence();
+        var stalled = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
+        sequence.Run(stalled, 90);
+
+        var causes = sequence.Run(WithFirstEndpointSamples(stalled, CreateSamples(sentToLeader: 900)), 30).Select(d => d.FirstStep!.Cause);
+
+        causes.Select(cause => cause.Name).Should().Equal([.. Enumerable.Repeat("rejoins", 29), "entries_lost"]);
+    }
+
+    /// <summary>The exporter of a sidecar cannot see the quorum, so it never advises the stop, but an operator may take it.</summary>
+    [Fact]
+    public void Exporter_that_probes_one_member_covers_the_API_server_and_remembers_the_disk()
+    {
+        var sequence = new DiagnosisSequence();
+        var probes = TestClusters.HungLeader().Endpoints[0].Probes;
+        var hung = TestClusters.CreateState([probes], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log));
+        var down = CreateCluster(Member.Down, Member.Healthy, Member.Healthy);
+
+        var step = sequence.Run(hung with { Endpoints = [hung.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(9) }] }, 2)[^1]
+            .FirstStep!;
+
+        (step.Action, step.Cause).Should().Be((RemediationAction.Look, EndpointCauses.DiskStalled));
+        step.Text.Should().Contain("API server").And.NotContain("lost quorum");
+        sequence.Run(down, 1)[0].FirstStep!.Target.Should().Be(RemediationTarget.Disk);
+    }
+
+    [Fact]
     public void Second_member_is_named_only_after_the_cooldown()
     {
         var sequence = new DiagnosisSequence();
@@ -148,7 +192,7 @@ public sealed class DisruptionGateTests
             writable: false,
             clusterFailure: FailureReason.NoLeader);
 
-        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the newly added member.");
+        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the newly added member").And.NotContainEquivalentOf("remov");
     }
 
     /// <summary>
@@ -197,8 +241,9 @@ public sealed class DisruptionGateTests
 
                     // The run of consecutive evaluations, newest first, in which stopping the member was justified and safe.
                     var run = Enumerable.Reverse(history).TakeWhile(h =>
-                        h.Members[target] is Member.WalStalled or Member.BackendStalled && h.At - h.SampledAt[target] <= 12
-                        && Enumerable.Range(0, size).Count(other => other != target && h.Members[other] == Member.Healthy
+                        h.Members[target] is Member.WalStalled && h.At - h.SampledAt[target] <= 12
+                        && Enumerable.Range(0, size).Count(other => other != target
+                            && h.Members[other] is Member.Healthy or Member.BackendStalled
                             && h.At - h.SampledAt[other] <= 12) > size / 2).ToList();
                     run.Should().NotBeEmpty(because);
                     (sampledAt[target] - run.Min(h => h.At)).Should().BeGreaterThanOrEqualTo(3, because);
@@ -206,7 +251,7 @@ public sealed class DisruptionGateTests
             }
         }
 
-        (approvals > 100).Should().Be(size > 2, "the sequences must reach the gate's approval unless quorum needs every member");
+        (approvals > 50).Should().Be(size > 2, "the sequences must reach the gate's approval unless quorum needs every member");
         static int GetIndex(string endpoint) => endpoint[1] - '1';
     }
 
@@ -232,6 +277,20 @@ public sealed class DisruptionGateTests
         return state with { Endpoints = [.. endpoints] };
     }
 
+    /// <summary>Creates two metrics samples without an fsync between them.</summary>
+    private static StorageSamples CreateSamples(double sentToLeader) => new(
+        [
+            new MemberMetricsSample(At(1), false, 7) { SentToPeers = [0, 0] },
+            new MemberMetricsSample(At(3), false, 7) { SentToPeers = [0, sentToLeader] },
+        ],
+        null);
+
+    private static ClusterState WithFirstEndpointSamples(ClusterState state, StorageSamples? samples)
+    {
+        var first = state.Endpoints[0];
+        return state with { Endpoints = [first with { Probes = first.Probes with { Storage = samples } }, .. state.Endpoints.Skip(1)] };
+    }
+
     /// <summary>Creates a cluster in which all responding members follow the last one.</summary>
     private static ClusterState CreateCluster(params Member[] members)
     {
@@ -245,7 +304,10 @@ public sealed class DisruptionGateTests
                 Member.Down => [.. all.Select(o => (o, FailureReason.Connect, "Connection refused"))],
                 Member.WalStalled or Member.BackendStalled => [(ProbeOperation.Put, FailureReason.Timeout, "timeout")],
                 _ => [],
-            }));
+            }) with
+        {
+            Storage = member is Member.WalStalled or Member.Recovered ? CreateSamples(sentToLeader: 0) : null,
+        });
         var stalls = members.Select((member, i) => (Member: member, Number: i + 1))
             .Where(m => m.Member is not (Member.Healthy or Member.Down))
             .Select(m => (m.Number, EndpointState.WriteStalled,

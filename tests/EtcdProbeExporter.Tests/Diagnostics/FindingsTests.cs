@@ -64,7 +64,7 @@ public sealed class FindingsTests
     }
 
     [Fact]
-    public void Hung_leader_is_reported_as_stale_with_the_true_leader_and_the_likely_cause()
+    public void Hung_leader_is_reported_as_stale_with_the_true_leader()
     {
         var diagnosed = Diagnosis.Diagnose(TestClusters.HungLeader());
 
@@ -72,9 +72,8 @@ public sealed class FindingsTests
         diagnosed.Findings.Select(f => (f.Level, f.Runbook, f.Text)).Should().Equal(
             (Severity.Critical,
                 "EtcdEndpointWriteStalled",
-                "m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped advancing, so a WAL write is likely "
-                + "blocked. Put and get timed out after 5.00 s. Serializable read and status still succeed. Writes fail for clients that "
-                + "use only this endpoint, but succeed through other endpoints"),
+                "m1:2379 (m1) is not completing writes (write_stalled): raft index stopped at 10; put and get timed out after 5.00 s; "
+                + "serializable read and status succeed"),
             (Severity.Warning,
                 "EtcdFaultToleranceExhausted",
                 "m1 is already out of the quorum, and the failure of another member will stop all writes: "
@@ -82,8 +81,7 @@ public sealed class FindingsTests
                 + "m1 (disk stalled)"),
             (Severity.Warning,
                 "EtcdStaleLeader",
-                "m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379 (m2) at term 12083: its disk is likely "
-                + "stalled"));
+                "m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379 (m2) at term 12083"));
     }
 
     [Fact]
@@ -183,6 +181,16 @@ public sealed class FindingsTests
 
         diagnosed.IsHealthy.Should().BeTrue();
         diagnosed.Findings.Should().ContainSingle().Which.Text.Should().Be("members that are in the member list but are not probed: m3");
+    }
+
+    [Fact]
+    public void Two_member_cluster_gets_a_note_that_it_tolerates_no_failure()
+    {
+        var diagnosed = Diagnosis.Diagnose(
+            TestClusters.CreateState([.. new[] { 1, 2 }.Select(n => TestClusters.CreateEndpoint(n, TestMembers.Status((ulong)n, 1), 2))]));
+
+        diagnosed.IsHealthy.Should().BeTrue();
+        diagnosed.Findings.Should().ContainSingle().Which.Text.Should().Contain("the failure of either one stops all writes");
     }
 
     [Fact]

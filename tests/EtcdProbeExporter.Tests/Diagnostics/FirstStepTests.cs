@@ -16,8 +16,8 @@ public sealed class FirstStepTests
     {
         var finding = DiagnosisSequence.Sustain(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
 
-        finding.StepText.Should().Be("Stop member m1 on node m1: its disk is hung. It serves no writes and does not participate in quorum. "
-            + "Stopping it lets clients with other endpoints fail over.");
+        finding.StepText.Should().Be("Stop member m1 on node m1: writes to its disk are blocked. If a Kubernetes API server uses only "
+            + "this member, also take it out of its load balancer.");
         finding.GetRunbookUrl(new Uri("http://e/")).Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }

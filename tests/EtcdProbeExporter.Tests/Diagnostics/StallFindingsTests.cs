@@ -21,23 +21,13 @@ public sealed class StallFindingsTests
     [Fact]
     public void Apply_stall_reports_that_entries_are_persisted_but_not_applied() =>
         FormatFindings(CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3)).Should().Equal(
-            "Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not applying changes (apply_stalled): it persists committed entries but "
-            + "does not apply them (3 entries behind). The likely cause is a large delete, a compaction or a slow CPU. Writes fail for "
-            + "clients that use only this endpoint, but succeed through other endpoints. The member still counts toward quorum");
+            "Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not applying changes (apply_stalled): applied index 7, raft index 10; put "
+            + "and get timed out after 5.00 s");
 
-    [Theory]
-    [InlineData(119, "Wait", "a large delete")]
-    [InlineData(120, "Cause not determined.", "while other members continue")]
-    public void Apply_stall_on_one_member_stops_recommending_to_wait_after_two_minutes(int seconds, string step, string text)
-    {
-        var state = CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3);
-        var stalled = state.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(seconds) };
-
-        var diagnosis = Diagnosis.Diagnose(state with { Endpoints = [stalled, .. state.Endpoints.Skip(1)] });
-
-        diagnosis.FirstStep!.Text.Should().StartWith(step);
-        diagnosis.FindFault(stalled)!.Text.Should().Contain(text);
-    }
+    [Fact]
+    public void Apply_stall_on_one_member_has_no_determined_cause() =>
+        Diagnosis.Diagnose(CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3)).FirstStep!.Text.Should()
+            .StartWith("Cause not determined.").And.Contain("Do not restart");
 
     [Theory]
     [InlineData(29, "rejoins")]
@@ -63,32 +53,22 @@ public sealed class StallFindingsTests
     [Fact]
     public void Defragmentation_is_not_reported_as_a_disk_fault() =>
         FormatFindings(CreateStalledCluster(StallLocation.Defragmentation, AllTimeouts)).Should().Equal(
-            "Warning EtcdEndpointDown: m1:2379 (m1) is defragmenting its database: requests that need the backend are blocked until it "
-            + "finishes. Writes fail for clients that use only this endpoint, but succeed through other endpoints. The member still "
-            + "counts toward quorum");
+            "Warning EtcdEndpointDown: m1:2379 (m1) is defragmenting its database: put, get, serializable read and status timed out after "
+            + "5.00 s");
 
     [Theory]
-    [InlineData(StallLocation.Database, "its metrics show WAL writes but no backend commits. The likely cause is a long transaction or the "
-        + "disk that holds the database. The member still counts toward quorum", false)]
-    [InlineData(StallLocation.Disk, "its metrics show no WAL writes and no backend commits, so its disk is likely stalled", true)]
-    [InlineData(
-        StallLocation.Backend,
-        "its backend is blocked, likely by a defragmentation, a snapshot or the disk. Its metrics would show which, but they are "
-            + "unavailable (connection refused)",
-        true)]
-    [InlineData(
-        StallLocation.Unclear, "its responses do not show where it is stalled. The likely cause is its disk or the network to its peers",
-        true)]
+    [InlineData(StallLocation.Database, "backend blocked; WAL writes continue; ", false)]
+    [InlineData(StallLocation.Disk, "backend blocked; no WAL writes; ", true)]
+    [InlineData(StallLocation.Backend, "backend blocked; member metrics unavailable (connection refused); ", true)]
+    [InlineData(StallLocation.Unclear, "", true)]
     internal void Write_stall_finding_describes_only_the_evidence_for_its_location(
         StallLocation location, string expectedEvidence, bool missing)
     {
         var findings = FormatFindings(CreateStalledCluster(location, AllTimeouts));
 
         findings[0].Should().Be(
-            $"Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not completing writes (write_stalled): {expectedEvidence}. Put, get, "
-                + $"serializable "
-            + "read and status timed out after 5.00 s. Member list requests still succeed. Writes fail for clients that use only this "
-            + "endpoint, but succeed through other endpoints");
+            $"Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not completing writes (write_stalled): {expectedEvidence}put, get, "
+            + "serializable read and status timed out after 5.00 s; member list requests succeed");
         findings.Skip(1).Select(f => f.Split(':')[0]).Should().Equal(
             missing ? ["Warning EtcdFaultToleranceExhausted"] : [], "the failure tolerance depends on the stall location");
     }
@@ -102,9 +82,7 @@ public sealed class StallFindingsTests
             stateOverrides: [.. Enumerable.Range(1, 3).Select(i => (i, EndpointState.ApplyStalled, (StallLocation?)StallLocation.Apply))]);
 
         FormatFindings(state).Should().Equal(
-            "Critical EtcdEndpointWriteStalled: all 3 members persist committed entries, but none applies them. The likely cause is a "
-            + "very large delete or compaction, or slow CPUs. The cluster has quorum and a leader. Writes and linearizable reads are "
-            + "blocked until the entries are applied");
+            "Critical EtcdEndpointWriteStalled: all 3 members persist committed entries, but none applies them");
         state.View.FailureTolerance.Should().Be(1);
     }
 
@@ -148,7 +126,7 @@ public sealed class StallFindingsTests
             [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), slow, TestClusters.CreateEndpoint(3, TestMembers.Status(3, 1))],
             stateOverrides: (2, EndpointState.Slow, null))).Should().Equal(
             "Warning EtcdProbeSlowWrites: puts through m2:2379 (m2) are slow (median 2.40 s): 3 of the last 10 scheduled probes were "
-            + "skipped. The member still counts toward quorum");
+            + "skipped");
     }
 
     [Theory]
@@ -180,27 +158,7 @@ public sealed class StallFindingsTests
             ],
             stateOverrides: (2, EndpointState.WatchStalled, null))).Should().Equal(
             "Critical EtcdWatchStalled: m2:2379 (m2) is not delivering watch events (watch_stalled): "
-            + $"{expected} (timeout after 5.00 s). Put and get still succeed. "
-            + "Clients that watch through this endpoint, such as an API server, see no changes");
-    }
-
-    [Fact]
-    public void Findings_for_an_etcd_compatible_server_do_not_mention_quorum()
-    {
-        var slow = TestClusters.CreateEndpoint(1, null, 1, PutAndGetTimeouts[0]) with { Kind = EndpointKind.Compatible };
-        slow = slow with
-        {
-            Operations =
-            [
-                slow.Operations[0] with { RecentTicks = [.. Enumerable.Repeat(new TickRecord(TickOutcome.TimedOut, Instant.Origin), 4)] },
-                .. slow.Operations.Skip(1),
-            ],
-        };
-
-        FormatFindings(TestClusters.CreateState([slow], stateOverrides: (1, EndpointState.Slow, null))).Should()
-            .Contain("Warning EtcdProbeSlowWrites: puts through m1:2379 are slow: 4 of the last 4 scheduled probes timed out");
-        FormatFindings(TestClusters.CreateState([slow], stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear))).Should()
-            .Contain(f => f.Contains(": its responses do not show where it is stalled. Put", StringComparison.Ordinal));
+            + $"{expected} (timeout after 5.00 s); puts and gets succeed");
     }
 
     private static List<string> FormatFindings(ClusterState state) =>

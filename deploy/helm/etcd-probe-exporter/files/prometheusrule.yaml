@@ -926,8 +926,8 @@ spec:
             description: >-
               Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ if $labels.etcd_member }} on member {{ $labels.etcd_member }}
               (endpoint {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
-              {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Free database space: compact, then defragment
-              one member at a time, the leader last. Disarm the alarm afterward.
+              {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Compare the database size with the size in use.
+              If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1242,8 +1242,8 @@ spec:
             description: >-
               Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
               cluster {{ $labels.etcd_cluster }}): the database is at {{ $value | humanizePercentage }} of its quota, and etcd
-              rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and
-              defragment one member at a time, the leader last.
+              rejects all writes at 100%. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if
+              the size in use is well below the quota.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1270,8 +1270,8 @@ spec:
             description: >-
               Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
               cluster {{ $labels.etcd_cluster }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last
-              hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one
-              member at a time, the leader last.
+              hour's growth rate. Do now: Find what fills the database, and stop its growth. Defragmentation helps only if the size
+              in use is well below the quota.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1719,8 +1719,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
-              {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Compact, then defragment
-              one member at a time, the leader last. If the data is needed, raise the quota.
+              {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
+              database, then compact, delete keys or raise the quota. Defragmentation helps only if the size in use is well below
+              the quota.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1745,8 +1746,8 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
-              {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client
-              that is filling the database. Then compact, and defragment one member at a time, the leader last.
+              {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
+              database, and stop its growth. Defragmentation helps only if the size in use is well below the quota.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -1772,8 +1773,8 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database will reach its
-              quota in {{ $value | humanizeDuration }} at the last hour's growth rate. Do now: Find and stop the client that is
-              filling the database. Then compact, and defragment one member at a time, the leader last.
+              quota in {{ $value | humanizeDuration }} at the last hour's growth rate. Do now: Find what fills the database, and
+              stop its growth. Defragmentation helps only if the size in use is well below the quota.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter

@@ -3,7 +3,7 @@
 #   ${name}      the alert name
 #   ${for}       the rule's "for" duration, in words
 #   ${range_5m}  the effective length of a [5m] range, in words (ranges grow with scrape_interval)
-#   ${do_now}    the default sentence from the "Do now" section of the alert's runbook
+#   ${do_now}    the alert's default step from first-steps.yml
 #
 # A description must not advise stopping or restarting a member, because a static text cannot know whether the cluster would keep quorum. Use
 # ${endpoint_first_step} or ${cluster_first_step} for such alerts.

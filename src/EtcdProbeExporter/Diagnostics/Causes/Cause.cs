@@ -7,12 +7,18 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// The definition of one failure mode, declared in <see cref="EndpointCauses"/> or <see cref="ClusterCauses"/>. Each evaluation selects a
 /// cause once, from the evidence. The status page, the JSON API, <c>check</c>, <c>report</c>, alerts and runbooks all use that cause.
 /// </summary>
-/// <param name="Name">The public name. It is a metric label value, and it selects the step in the "Do now" section of the runbook.</param>
+/// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first-steps.yml</c>.</param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
-/// <param name="Action">The action of the first step. The text of the step is in the runbook.</param>
+/// <param name="Action">The action of the first step.</param>
 /// <param name="Target">The target of the action.</param>
 internal sealed record Cause(string Name, Alert Alert, RemediationAction Action, RemediationTarget Target = RemediationTarget.Nothing)
 {
+    /// <summary>
+    /// The measurement that justifies the action, as listed in docs/causes.md. It is empty if the definition only names an observation.
+    /// The cause is then not determined, and the action must be <see cref="RemediationAction.Look"/>.
+    /// </summary>
+    public string RequiredEvidence { get; init; } = "";
+
     /// <summary>
     /// The predicate of a sentence about the ongoing fault, such as <c>is unresponsive</c>. Empty if the cause is not a fault.
     /// </summary>
@@ -30,7 +36,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>The stall locations to which the cause applies. If empty, it applies to any location.</summary>
     public IReadOnlyList<StallLocation> StallLocations { get; init; } = [];
 
-    /// <summary>The additional evidence that the cause requires, or null if it is the fallback for its state.</summary>
+    /// <summary>Tests the samples for this cause. Null if the state alone selects it.</summary>
     public Func<EndpointHealth, ClusterState, bool>? Condition { get; init; }
 
     /// <summary>How well the cause explains other faults.</summary>
@@ -55,7 +61,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     public bool Matches(EndpointState state, StallLocation? location) =>
         State == state && (StallLocations.Count == 0 || (location is { } knownLocation && StallLocations.Contains(knownLocation)));
 
-    /// <summary>The first step from the runbook, with its placeholders not yet filled in.</summary>
+    /// <summary>The text of the first step, with its placeholders not yet filled in.</summary>
     public string StepTemplate => RunbookSteps.ForAlert(Alert.Name).GetText([Name]);
 
     /// <summary>Returns the definition that matches a recorded fault.</summary>

@@ -12,10 +12,10 @@ internal static partial class EndpointCauses
 
     // The member has not received the entries that the other members have committed since the alarm.
     public static readonly Cause StaleNoSpaceAlarm =
-        new("alarm_is_over", AlertCatalog.AlarmNoSpace, RemediationAction.Stop, RemediationTarget.Member)
+        new("alarm_is_over", AlertCatalog.AlarmNoSpace, RemediationAction.Look)
         {
-            PresentTense = "still reports a disarmed alarm (it likely has a stalled disk or is partitioned from its peers)",
-            PastTense = "still reported a disarmed alarm (it likely had a stalled disk or was partitioned from its peers)",
+            PresentTense = "still reports a disarmed alarm",
+            PastTense = "still reported a disarmed alarm",
             State = EndpointState.NoSpace,
             Condition = HasStaleAlarm,
         };
@@ -26,6 +26,7 @@ internal static partial class EndpointCauses
     // The state persists until the endpoint's probes have been repeated, which is one interval later.
     public static readonly Cause NoSpaceAlarmDisarmed = new("alarm_disarmed", AlertCatalog.AlarmNoSpace, RemediationAction.Wait)
     {
+        RequiredEvidence = "A newer status reports no alarm.",
         PresentTense = "reported an alarm that has since been disarmed",
         PastTense = "reported an alarm that was then disarmed",
         State = EndpointState.NoSpace,
@@ -36,31 +37,44 @@ internal static partial class EndpointCauses
     public static readonly Cause CorruptAlarmDisarmed =
         NoSpaceAlarmDisarmed with { Alert = AlertCatalog.AlarmCorrupt, State = EndpointState.Corrupt };
 
-    // The alarm outlasts a defragmentation and a restart with a larger quota. Only etcd 3.6 and later report the quota.
+    // The alarm outlasts a defragmentation and a restart with a larger quota.
     public static readonly Cause SpaceAvailable =
         new("space_available", AlertCatalog.AlarmNoSpace, RemediationAction.Disarm, RemediationTarget.Alarm)
         {
+            RequiredEvidence = "A NOSPACE alarm, and every voting member's database is below 80% of its quota.",
             PresentTense = "has a NOSPACE alarm, although all databases are below their quota",
             PastTense = "had a NOSPACE alarm",
             State = EndpointState.NoSpace,
             Specificity = Specificity.Vague,
             StopsWrites = true,
             Condition = static (_, cluster) => cluster.View.Voters is { Count: > 0 } voters && voters.All(voter =>
-                voter.Endpoint?.Probes.Status is { Alarms.Count: > 0, DbSizeQuota: { } quota } status
-                    && status.DbSize < quota * EndpointFindings.QuotaLowRatio),
+                voter.Endpoint?.Probes is { Status: { Alarms.Count: > 0 } status } probes
+                    && status.DbSize < DatabaseQuota.Find(probes) * EndpointFindings.QuotaLowRatio),
         };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.Free, RemediationTarget.Space)
     {
+        RequiredEvidence = "A NOSPACE alarm.",
         PresentTense = "is out of database space",
         PastTense = "was out of database space",
         State = EndpointState.NoSpace,
         StopsWrites = true,
     };
 
+    // Defragmentation shrinks the file to the size in use, so it helps only if that is well below the quota.
+    public static readonly Cause OutOfSpaceAndFragmented = OutOfSpace with
+    {
+        Name = "fragmented",
+        RequiredEvidence = "A NOSPACE alarm, and less than 80% of the quota is in use.",
+        Condition = static (endpoint, _) => endpoint.Probes.Status is { DbSizeInUse: > 0 } status
+            && status.DbSizeInUse < Math.Min(status.DbSize, DatabaseQuota.Find(endpoint.Probes) ?? status.DbSize)
+                * EndpointFindings.QuotaLowRatio,
+    };
+
     public static readonly Cause CorruptAlarmWithHashMismatch =
         new("data_differ", AlertCatalog.AlarmCorrupt, RemediationAction.Replace, RemediationTarget.Member)
         {
+            RequiredEvidence = "The hash of this member differs from that of a majority at the same revision.",
             PresentTense = "has data that differs from the other members",
             PastTense = "had data that differed from the other members",
             State = EndpointState.Corrupt,
@@ -78,6 +92,7 @@ internal static partial class EndpointCauses
     public static readonly Cause CorruptAlarmWithMatchingHashes =
         new("data_agree", AlertCatalog.AlarmCorrupt, RemediationAction.Disarm, RemediationTarget.Alarm)
         {
+            RequiredEvidence = "A CORRUPT alarm, and the hashes of all voting members match.",
             PresentTense = "has a CORRUPT alarm, although the data of all members matches",
             PastTense = "had a CORRUPT alarm, although the data of all members matched",
             State = EndpointState.Corrupt,
@@ -85,14 +100,6 @@ internal static partial class EndpointCauses
             Condition = static (_, cluster) => cluster.HashComparison is { AllMatch: true, MemberCount: var compared }
                 && compared == cluster.View.Voters?.Count,
         };
-
-    public static readonly Cause CorruptAlarmOnSingleMember = CorruptAlarmWithMatchingHashes with
-    {
-        Name = "only_member",
-        PresentTense = "has a CORRUPT alarm and is the only member",
-        PastTense = "had a CORRUPT alarm and was the only member",
-        Condition = static (_, cluster) => cluster.View.Voters?.Count == 1,
-    };
 
     public static readonly Cause CorruptAlarm = new("corrupt", AlertCatalog.AlarmCorrupt, RemediationAction.Look)
     {
@@ -122,7 +129,7 @@ internal static partial class EndpointCauses
         && (sample.Status.Alarms.Count > 0
             ? GetMembersPastAlarm(endpoint, cluster).Any()
             : sample.SentAt > endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last?.EndedAt
-                && !(sample.Status.DbSize >= sample.Status.DbSizeQuota * EndpointFindings.QuotaLowRatio));
+                && !(sample.Status.DbSize >= DatabaseQuota.Find(endpoint.Probes) * EndpointFindings.QuotaLowRatio));
 
     /// <summary>Returns the members that have applied more entries than this one and report no alarm.</summary>
     private static IEnumerable<EndpointHealth> GetMembersPastAlarm(EndpointHealth endpoint, ClusterState cluster) =>

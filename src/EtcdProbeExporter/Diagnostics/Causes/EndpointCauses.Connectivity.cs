@@ -11,6 +11,7 @@ internal static partial class EndpointCauses
     public static readonly Cause DnsServerUnresponsive =
         new("name_server_silent", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Names)
         {
+            RequiredEvidence = "No DNS server responds to the lookup.",
             PresentTense = "cannot be resolved (no DNS server responds to the exporter)",
             PastTense = "could not be resolved (no DNS server responded to the exporter)",
             ShortText = "DNS server unresponsive",
@@ -22,6 +23,7 @@ internal static partial class EndpointCauses
     public static readonly Cause DnsNameNotFound =
         new("name_unknown", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
+            RequiredEvidence = "The DNS lookup returns no address.",
             PresentTense = "cannot be resolved (the DNS lookup returns no address)",
             PastTense = "could not be resolved (the DNS lookup returned no address)",
             ShortText = "no DNS record",
@@ -33,6 +35,7 @@ internal static partial class EndpointCauses
     public static readonly Cause WrongScheme =
         new("wrong_scheme", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
+            RequiredEvidence = "The TLS handshake shows the other scheme, or the endpoint has closed every connection.",
             PresentTense = "is configured with the wrong scheme (http or https)",
             PastTense = "was configured with the wrong scheme (http or https)",
             ShortText = "wrong scheme",
@@ -52,6 +55,7 @@ internal static partial class EndpointCauses
     public static readonly Cause TlsPeerNotEtcd =
         new("not_etcd", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
+            RequiredEvidence = "The response is not from etcd.",
             PresentTense = "is not an etcd client port",
             PastTense = "was not an etcd client port",
             ShortText = "not etcd",
@@ -70,6 +74,7 @@ internal static partial class EndpointCauses
     public static readonly Cause PartitionedFromClients =
         new("cut_from_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
         {
+            RequiredEvidence = "The member serves no clients, but its peers still receive its raft messages.",
             PresentTense = "is unreachable for clients",
             PastTense = "was unreachable for clients",
             ShortText = "unreachable for clients",
@@ -77,18 +82,11 @@ internal static partial class EndpointCauses
             Condition = IsAliveForPeers,
         };
 
-    public static readonly Cause ConnectUnanswered =
-        PartitionedFromClients with { Condition = WhenProblemIs(ConnectionProblem.HostUnreachable) };
-
-    public static readonly Cause UnresponsiveNetworkPath = PartitionedFromClients with
-    {
-        State = EndpointState.Unresponsive,
-        Condition = static (endpoint, cluster) =>
-            endpoint.Probes is { AcceptsConnections: false } or { HasLateResponses: true } || IsAliveForPeers(endpoint, cluster),
-    };
+    public static readonly Cause UnresponsiveNetworkPath = PartitionedFromClients with { State = EndpointState.Unresponsive };
 
     public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
     {
+        RequiredEvidence = "The node refuses the connection, so nothing is listening.",
         PresentTense = "is down",
         PastTense = "was down",
         ShortText = "down",
@@ -100,8 +98,21 @@ internal static partial class EndpointCauses
     public static readonly Cause DownAfterDiskStall =
         new("down_after_disk_stall", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Disk)
         {
+            RequiredEvidence = "The member went down during a confirmed disk stall and has not been usable since.",
             PresentTense = "is down after its disk stalled",
             PastTense = "was down after its disk stalled",
+            ShortText = "down",
+            State = EndpointState.Unreachable,
+            Condition = static (_, _) => false,
+        };
+
+    // The disk is not part of a cluster's state, so only DiskSpaceFinding.Explain selects this cause.
+    public static readonly Cause DownWithFullDisk =
+        new("down_with_full_disk", AlertCatalog.EndpointDown, RemediationAction.Free, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "A member on the exporter's node is down, and the file system of disk.path is full.",
+            PresentTense = "is down, and its disk is full",
+            PastTense = "was down, and its disk was full",
             ShortText = "down",
             State = EndpointState.Unreachable,
             Condition = static (_, _) => false,
@@ -110,6 +121,7 @@ internal static partial class EndpointCauses
     public static readonly Cause NotAcceptingConnections =
         new("closed_to_new_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
         {
+            RequiredEvidence = "The established connection works, but new connections fail.",
             PresentTense = "is not accepting new connections",
             PastTense = "did not accept new connections",
             ShortText = "not accepting connections",
@@ -117,14 +129,13 @@ internal static partial class EndpointCauses
             Condition = static (endpoint, _) => endpoint.Probes.NewConnectionError is { Kind: not GrpcFailureKind.Tls },
         };
 
-    public static readonly Cause Unreachable =
-        new("unreachable", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
-        {
-            PresentTense = "is down or unreachable",
-            PastTense = "was down or unreachable",
-            ShortText = "down or unreachable",
-            State = EndpointState.Unreachable,
-        };
+    // A node that is down and a firewall that drops packets look the same.
+    public static readonly Cause Unreachable = new("unreachable", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "is unreachable",
+        PastTense = "was unreachable",
+        State = EndpointState.Unreachable,
+    };
 
     // Without peer traffic samples, a hung process, a member that is waiting for quorum and a broken network path look the same.
     public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Look)
@@ -134,25 +145,20 @@ internal static partial class EndpointCauses
         State = EndpointState.Unresponsive,
     };
 
-    // A single member has no peers that could notice its absence. Only a check on its own node shows whether it responds.
-    public static readonly Cause SingleMemberUnresponsive = UnresponsiveUndiagnosed with
-    {
-        Name = "silent_alone",
-        Condition = static (_, cluster) => cluster.View.Voters?.Count == 1,
-    };
-
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
     {
+        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything.",
         PresentTense = "is unresponsive (its process is likely paused or hung)",
         PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, cluster) =>
-            endpoint.Probes.AcceptsConnections == true && cluster.PeerTraffic?.IsAlive(endpoint) == false,
+            endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false } && cluster.PeerTraffic?.IsAlive(endpoint) == false,
     };
 
     public static readonly Cause LargePacketsLost =
         new("large_packets_lost", AlertCatalog.LargePacketsLost, RemediationAction.Open, RemediationTarget.Way)
         {
+            RequiredEvidence = "Requests with 4 KiB values fail while small ones succeed.",
             PresentTense = "is unreachable for large packets",
             PastTense = "was unreachable for large packets",
         };

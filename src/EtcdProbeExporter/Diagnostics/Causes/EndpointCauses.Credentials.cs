@@ -11,6 +11,7 @@ internal static partial class EndpointCauses
     public static readonly Cause NoClientCertificate =
         new("no_client_certificate", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
         {
+            RequiredEvidence = "The TLS handshake requests a certificate, and none is configured.",
             PresentTense = "requires a client certificate, but the exporter has none",
             PastTense = "required a client certificate, but the exporter had none",
             State = EndpointState.TlsError,
@@ -21,6 +22,7 @@ internal static partial class EndpointCauses
     public static readonly Cause ClientCertificateExpired =
         new("client_certificate_expired", AlertCatalog.EndpointDown, RemediationAction.Renew, RemediationTarget.ClientCertificate)
         {
+            RequiredEvidence = "The handshake fails, and the client certificate has expired.",
             PresentTense = "rejects the exporter's expired client certificate",
             PastTense = "rejected the exporter's expired client certificate",
             State = EndpointState.TlsError,
@@ -31,6 +33,7 @@ internal static partial class EndpointCauses
     public static readonly Cause ClientCertificateRejected =
         new("client_certificate_refused", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
         {
+            RequiredEvidence = "The endpoint rejects the client certificate.",
             PresentTense = "rejects the exporter's client certificate",
             PastTense = "rejected the exporter's client certificate",
             State = EndpointState.TlsError,
@@ -41,6 +44,7 @@ internal static partial class EndpointCauses
     public static readonly Cause CertificateExpired =
         new("certificate_expired", AlertCatalog.EndpointDown, RemediationAction.Renew, RemediationTarget.Certificate)
         {
+            RequiredEvidence = "The presented certificate has expired.",
             PresentTense = "presents an expired certificate",
             PastTense = "presented an expired certificate",
             State = EndpointState.TlsError,
@@ -50,6 +54,7 @@ internal static partial class EndpointCauses
     public static readonly Cause CertificateNameMismatch =
         new("certificate_of_another_name", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
+            RequiredEvidence = "The presented certificate does not list the configured name.",
             PresentTense = "presents a certificate for a different hostname",
             PastTense = "presented a certificate for a different hostname",
             State = EndpointState.TlsError,
@@ -60,6 +65,7 @@ internal static partial class EndpointCauses
     public static readonly Cause CertificateUntrusted =
         new("certificate_untrusted", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
         {
+            RequiredEvidence = "The presented certificate does not chain to the configured CA.",
             PresentTense = "presents a certificate from a CA that the exporter does not trust",
             PastTense = "presented a certificate from a CA that the exporter did not trust",
             State = EndpointState.TlsError,
@@ -77,6 +83,7 @@ internal static partial class EndpointCauses
     public static readonly Cause NoUser =
         new("no_user", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
         {
+            RequiredEvidence = "etcd responds with \"user name is empty\".",
             PresentTense = "requires authentication, but the exporter has no user configured",
             PastTense = "required authentication, but the exporter had no user configured",
             State = EndpointState.Unauthorized,
@@ -88,6 +95,7 @@ internal static partial class EndpointCauses
     public static readonly Cause UserRejected =
         new("unauthorized", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
         {
+            RequiredEvidence = "etcd rejects the login or denies permission.",
             PresentTense = "rejects the exporter's user",
             PastTense = "rejected the exporter's user",
             State = EndpointState.Unauthorized,

@@ -16,6 +16,7 @@ internal static partial class EndpointCauses
     // The leader renews leases on behalf of all members (etcd server/lease/lessor.go: only the primary lessor renews).
     public static readonly Cause LeasesWaitingForLeader = new("leader_hangs", AlertCatalog.LeaseFailingPage, RemediationAction.Wait)
     {
+        RequiredEvidence = "Keep-alives fail while the leader is stalled.",
         PresentTense = "is not renewing leases while the leader is stalled",
         PastTense = "did not renew leases while the leader was stalled",
         Specificity = Specificity.Consequence,

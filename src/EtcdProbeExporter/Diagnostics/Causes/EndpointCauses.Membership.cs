@@ -10,11 +10,12 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     /// <summary>See <see cref="MemberProgress.WasLeaderless"/>.</summary>
-    private static readonly TimeSpan PeerReconnectGracePeriod = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan CatchUpGracePeriod = TimeSpan.FromSeconds(30);
 
     public static readonly Cause Removed =
         new("removed", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
+            RequiredEvidence = "The member that last responded at the endpoint is not in the member list.",
             PresentTense = "was removed from the cluster but is still probed",
             PastTense = "was removed from the cluster but was still probed",
             ShortText = "removed",
@@ -27,6 +28,7 @@ internal static partial class EndpointCauses
     public static readonly Cause ForeignCluster =
         new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
         {
+            RequiredEvidence = "The endpoint reports another cluster ID.",
             PresentTense = "belongs to another cluster",
             PastTense = "belonged to another cluster",
             State = EndpointState.Foreign,
@@ -48,20 +50,22 @@ internal static partial class EndpointCauses
 
     public static readonly Cause Rejoining = new("rejoins", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
-        PresentTense = "has a leader again but is not completing writes yet",
-        PastTense = "had a leader again but did not complete writes",
-        ShortText = "rejoining",
+        RequiredEvidence = "The member regained its leader, or its disk recovered, less than 30s ago.",
+        PresentTense = "is not completing writes yet",
+        PastTense = "did not complete writes while it was catching up",
+        ShortText = "catching up",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Unclear],
         Specificity = Specificity.Vague,
         Condition = static (endpoint, cluster) =>
-            endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < PeerReconnectGracePeriod
+            endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < CatchUpGracePeriod
                 && cluster.Probes.IsWritable == true,
     };
 
     // The state persists until each failed probe has been repeated, which is one interval later.
     public static readonly Cause LeaderChanged = new("leader_changed", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {
+        RequiredEvidence = "The member has reported a leader since its last failed request.",
         PresentTense = "failed requests while it waited for a leader, and now has one",
         PastTense = "failed requests while it waited for a leader",
         ShortText = "leader changed",
@@ -73,12 +77,25 @@ internal static partial class EndpointCauses
     public static readonly Cause PartitionedFromPeers =
         new("cut_from_peers", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
         {
+            RequiredEvidence = "A quorum has a leader, and the member's metrics show no heartbeats from it.",
             PresentTense = "has no leader",
             PastTense = "had no leader",
             State = EndpointState.NoLeader,
             Specificity = Specificity.Vague,
-            Condition = static (_, cluster) => cluster.View.HasLeader == true,
+            Condition = static (endpoint, cluster) => cluster.View is { HasLeader: true, Leader: { } leader }
+                && endpoint.Probes.Storage?.Samples is [var previous, var current]
+                && !current.HasReceivedHeartbeatsSince(previous, leader.MemberId),
         };
+
+    // A partition and a disk that stalled during an election look the same without the member's metrics.
+    public static readonly Cause NotFollowingLeader = new("no_leader", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "has no leader",
+        PastTense = "had no leader",
+        State = EndpointState.NoLeader,
+        Specificity = Specificity.Vague,
+        Condition = static (_, cluster) => cluster.View.HasLeader == true,
+    };
 
     public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Look)
     {
@@ -89,8 +106,9 @@ internal static partial class EndpointCauses
         StopsWrites = true,
     };
 
+    // A stale claim is a symptom. If the disk is the cause, the finding for the stall has the evidence and the step.
     public static readonly Cause StaleLeader =
-        new("stale_leader", AlertCatalog.StaleLeader, RemediationAction.Stop, RemediationTarget.Member)
+        new("stale_leader", AlertCatalog.StaleLeader, RemediationAction.Look)
         {
             PresentTense = "is a stale leader",
             PastTense = "was a stale leader",

@@ -11,8 +11,8 @@ internal static partial class EndpointCauses
     // A proxy or load balancer fronts several members, so the behavior of one member cannot be attributed to the endpoint.
     public static readonly Cause ProxyPartlyUnresponsive = new("part_hangs", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
-        PresentTense = "times out on some requests (a member behind it is likely unresponsive)",
-        PastTense = "timed out on some requests (a member behind it was likely unresponsive)",
+        PresentTense = "times out on some requests",
+        PastTense = "timed out on some requests",
         ShortText = "some requests time out",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
@@ -41,6 +41,7 @@ internal static partial class EndpointCauses
 
     public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
     {
+        RequiredEvidence = "The proxy reports no backend, or closes connections without a response.",
         PresentTense = "is a proxy or load balancer with no available backend",
         PastTense = "was a proxy or load balancer with no available backend",
         ShortText = "no backend",

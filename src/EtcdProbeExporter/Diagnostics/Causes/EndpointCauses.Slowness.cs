@@ -14,6 +14,7 @@ internal static partial class EndpointCauses
     // The endpoint stays in the slow state until ten ticks have succeeded again.
     public static readonly Cause RecoveringFromSlow = new("slow_no_more", AlertCatalog.ProbeSlowWrites, RemediationAction.Wait)
     {
+        RequiredEvidence = "The last three probes of every operation succeeded.",
         PresentTense = "was slow and is recovering",
         PastTense = "was slow",
         State = EndpointState.Slow,
@@ -24,7 +25,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause SlowClientNetwork =
-        new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Open, RemediationTarget.Way)
+        new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
         {
             PresentTense = "is slow, even for requests that do not use the disk",
             PastTense = "was slow, even for requests that did not use the disk",
@@ -45,7 +46,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause SlowPeerNetwork =
-        new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Repair, RemediationTarget.Network)
+        new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
         {
             PresentTense = "is slow, although no disk is slow",
             PastTense = "was slow, although no disk was slow",
@@ -57,6 +58,7 @@ internal static partial class EndpointCauses
     public static readonly Cause SlowDisk =
         new("slow_disk", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk)
         {
+            RequiredEvidence = "The member's metrics show fsyncs or commits above 64 ms.",
             PresentTense = "is slow",
             PastTense = "was slow",
             State = EndpointState.Slow,

@@ -8,6 +8,7 @@ internal static partial class EndpointCauses
 {
     public static readonly Cause NotEvaluated = new("not_judged", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {
+        RequiredEvidence = "The first probes have not completed.",
         PresentTense = "has not been evaluated yet",
         PastTense = "had not been evaluated yet",
         ShortText = "not evaluated yet",

@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// </remarks>
 internal static partial class EndpointCauses
 {
-    /// <summary>The causes, highest priority first. Each state ends with a fallback that has no condition.</summary>
+    /// <summary>The causes, highest priority first. Each state ends with a definition that has no condition.</summary>
     private static readonly Cause[] ByPriority;
 
     // Unlike a field initializer, the static constructor is guaranteed to run after the fields in all files have been initialized.
@@ -35,15 +35,14 @@ internal static partial class EndpointCauses
             WrongScheme, // Precedes NoBackend, which also matches a connection that is closed without a response.
             NoBackend,
             DownAfterDiskStall,
+            DownWithFullDisk,
             Down,
             NotAcceptingConnections,
-            ConnectUnanswered,
             Unreachable,
 
             // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
             CannotJoin, // Precedes UnresponsiveNetworkPath, because a member that is trying to join can have peer traffic.
             UnresponsiveNetworkPath,
-            SingleMemberUnresponsive,
             ProcessHung,
             UnresponsiveUndiagnosed,
 
@@ -69,25 +68,19 @@ internal static partial class EndpointCauses
             NoSpaceAlarmDisarmed,
             CorruptAlarmDisarmed,
             SpaceAvailable,
+            OutOfSpaceAndFragmented,
             OutOfSpace,
             CorruptAlarmWithHashMismatch,
             CorruptAlarmWithMatchingHashes,
-            CorruptAlarmOnSingleMember,
             CorruptAlarm,
 
             // Foreign.
             ForeignCluster,
 
-            // Write stall in the WAL. The disk is blamed last, because a member that still responds to heartbeats has no stalled disk.
-            // etcd counts a slow read only after logging it, so the slow reads of EntriesNotReceived rule out blocked log output.
-            EntriesNotReceived,
-            LogOutputBlocksWrites,
-            WalIdle,
+            // Write stall in the WAL or the backend. A member that still responds to heartbeats has no stalled disk.
+            EntriesNotAppended,
             DiskStalled,
-
-            // Write stall in the backend. A stall that may be a defragmentation calls for action only once it is prolonged.
-            BackendCommitStalled,
-            ProlongedBackendStall,
+            WalIdle,
             BackendStalled,
 
             // Write stall in an unclear location. A member that is rejoining needs no action, and fast fsyncs rule out the disk.
@@ -96,22 +89,20 @@ internal static partial class EndpointCauses
             WritesTimeOutOnDisk,
             WritesStalled,
 
-            // Apply stall. A short stall may be a large request, which needs no action.
-            ProlongedApplyStall,
+            // Apply stall.
             ApplyStalled,
 
             // Defragmenting.
             Defragmenting,
 
-            // No leader. If the cluster has a leader, the member counts as partitioned unless it has already regained the leader.
+            // No leader. If the cluster has a leader, the member counts as partitioned only if no heartbeats reach it.
             LeaderChanged,
             PartitionedFromPeers,
+            NotFollowingLeader,
             Leaderless,
 
-            // Read stall. Log output is blamed only after the member has had time to count a slow read.
-            ReadsWaitingForLeader,
-            LogOutputBlocksReads,
-            ReadsStalledUndiagnosed,
+            // Read stall.
+            ReadsStalled,
 
             // Slow. An endpoint that is recovering needs no action. The member's own disk is blamed only if its metrics show slow
             // fsyncs.

@@ -3,8 +3,8 @@ using EtcdProbeExporter.Alerting;
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 /// <summary>
-/// The causes that need fixing but do not affect clients yet, so they open no incident. A cause that has no step of its own in its runbook
-/// uses the <c>otherwise</c> step.
+/// The causes that need fixing but do not affect clients yet, so they open no incident. Each is a direct measurement, such as
+/// an expiration date. A cause that has no step of its own uses the <c>otherwise</c> step of its alert.
 /// </summary>
 internal static class LatentCauses
 {
@@ -23,7 +23,8 @@ internal static class LatentCauses
     public static readonly Cause NotInMemberList =
         new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration);
 
-    public static readonly Cause NeverStarted = new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Look);
+    public static readonly Cause NeverStarted =
+        new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Start, RemediationTarget.Member);
 
     public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait);
 
@@ -38,16 +39,20 @@ internal static class LatentCauses
 
     public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Look);
 
-    public static readonly Cause SlowWrites = new("slow_writes", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
+    public static readonly Cause DiskSpaceLow =
+        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.Free, RemediationTarget.Disk);
+
+    public static readonly Cause DiskFull =
+        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.Free, RemediationTarget.Disk);
+
+    public static readonly Cause SlowWrites = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
 
     public static readonly Cause SlowDisk =
         new("slow_disk", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk);
 
-    public static readonly Cause SlowClientNetwork =
-        new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Open, RemediationTarget.Way);
+    public static readonly Cause SlowClientNetwork = new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
 
-    public static readonly Cause SlowPeerNetwork =
-        new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Repair, RemediationTarget.Network);
+    public static readonly Cause SlowPeerNetwork = new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
 
     public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Look);
 

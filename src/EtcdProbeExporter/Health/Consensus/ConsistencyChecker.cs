@@ -32,6 +32,7 @@ internal sealed class ConsistencyChecker
     private readonly Dictionary<(ulong, ulong), (long Offset, int Count, Instant Until)> _revisionOffsets = [];
     private readonly List<PendingViolation> _pendingViolations = [];
     private AcknowledgedWrites _writes = new();
+    private IReadOnlyList<ClusterMember>? _memberList;
     private ulong? _clusterId;
     private int _evaluationsWithoutStatus;
 
@@ -80,6 +81,7 @@ internal sealed class ConsistencyChecker
     /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
     public ConsistencyResult Evaluate(ClusterView view)
     {
+        _memberList = view.MemberList ?? _memberList;
         if (view.MainClusterId is not { } clusterId)
         {
             return ConsistencyResult.None;
@@ -110,6 +112,8 @@ internal sealed class ConsistencyChecker
             : new ConsistencyResult([.. violations, .. FindDivergences(view), .. TakeConfirmedViolations(view)], null);
     }
 
+    private string GetName(ulong memberId) => MemberNames.Format(memberId, _memberList);
+
     private ConsistencyViolation? FindViolation(ResponseMetadata response, string key, long? modRevision, Instant sentAt)
     {
         var acknowledged = _writes.GetHighestRevisionAt(sentAt);
@@ -117,7 +121,7 @@ internal sealed class ConsistencyChecker
         {
             return new ConsistencyViolation(
                 ViolationKind.StaleLinearizableRead,
-                $"a linearizable read through member {EtcdId.Format(response.MemberId)} returned revision {response.Revision}, but "
+                $"a linearizable read through member {GetName(response.MemberId)} returned revision {response.Revision}, but "
                 + $"revision {acknowledged} had been acknowledged before the read began");
         }
 
@@ -125,7 +129,7 @@ internal sealed class ConsistencyChecker
         return modRevision < writtenRevision
             ? new ConsistencyViolation(
                 ViolationKind.LostWrite,
-                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
+                $"member {GetName(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
                 + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}")
             : null;
     }
@@ -219,7 +223,7 @@ internal sealed class ConsistencyChecker
                 {
                     yield return new ConsistencyViolation(
                         ViolationKind.RevisionDivergence,
-                        $"members {EtcdId.Format(a.MemberId)} and {EtcdId.Format(b.MemberId)} have both applied entry {a.RaftAppliedIndex} "
+                        $"members {GetName(a.MemberId)} and {GetName(b.MemberId)} have both applied entry {a.RaftAppliedIndex} "
                         + $"but are at revisions {a.Revision} and {b.Revision}");
                 }
             }

@@ -64,7 +64,7 @@ internal sealed class RegressionDetector
 
             _regressed.Remove(id);
             advanced.Add(sample);
-            violations.AddRange(FindRegressions(baseline.Status, sample.Status));
+            violations.AddRange(FindRegressions(baseline.Status, sample.Status, view));
             _baselines[id] = sample;
         }
 
@@ -73,7 +73,7 @@ internal sealed class RegressionDetector
         {
             foreach (var (id, sample) in _regressed)
             {
-                violations.AddRange(FindRegressions(_baselines[id].Status, sample.Status));
+                violations.AddRange(FindRegressions(_baselines[id].Status, sample.Status, view));
                 _baselines[id] = sample;
             }
 
@@ -124,9 +124,9 @@ internal sealed class RegressionDetector
         _baselines.Values.Max(s => s.Status.Revision),
         _regressed.Values.Max(s => s.Status.Revision));
 
-    private static IEnumerable<ConsistencyViolation> FindRegressions(MemberStatus previous, MemberStatus current)
+    private static IEnumerable<ConsistencyViolation> FindRegressions(MemberStatus previous, MemberStatus current, ClusterView view)
     {
-        var member = EtcdId.Format(current.MemberId);
+        var member = MemberNames.Format(current.MemberId, view.MemberList);
         if (current.Revision < previous.Revision)
         {
             yield return new ConsistencyViolation(

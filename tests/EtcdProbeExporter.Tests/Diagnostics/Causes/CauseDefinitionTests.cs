@@ -22,7 +22,7 @@ public sealed class CauseDefinitionTests
     internal static IEnumerable<Cause> Definitions => EndpointCauses.All.Concat(ClusterCauses.All)
         .Concat(typeof(LatentCauses).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
 
-    /// <summary>The text comes from the runbook and the action from the definition, and they must agree.</summary>
+    /// <summary>The text comes from first-steps.yml and the action from the definition, and they must agree.</summary>
     [Fact]
     public void Each_runbook_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
     {
@@ -40,6 +40,36 @@ public sealed class CauseDefinitionTests
             definition.StepTemplate.Should().StartWith(verb, definition.Name);
         }
     });
+
+    [Fact]
+    public void Endpoint_cause_without_evidence_has_a_read_only_step()
+    {
+        var undetermined = EndpointCauses.All.Where(cause => cause.RequiredEvidence.Length == 0).ToList();
+
+        undetermined.Should().NotBeEmpty().And.AllSatisfy(cause => cause.Action.Should().Be(RemediationAction.Look, cause.Name));
+        undetermined.Where(cause => cause.State is not null).Should()
+            .AllSatisfy(cause => cause.StepTemplate.Should().StartWith("Cause not determined. ", cause.Name));
+    }
+
+    [Fact]
+    public void Disruptive_cause_is_never_selected_by_the_state_alone() =>
+        Definitions.Where(cause => cause.IsDisruptive).Should().NotBeEmpty()
+            .And.AllSatisfy(cause => cause.Condition.Should().NotBeNull(cause.Name));
+
+    [Theory]
+    [InlineData(0, "cut_from_peers", "repair network")]
+    [InlineData(900, "no_leader", "look ")]
+    public void Leaderless_member_is_called_partitioned_only_if_no_heartbeats_arrive(double received, string cause, string step)
+    {
+        var first = new MemberMetricsSample(At(1), false, 7);
+        var second = first with { RequestedAt = At(3), ReceivedFromPeers = new Dictionary<ulong, double> { [2] = received } };
+        var member = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 0)) with { Storage = new StorageSamples([first, second], null) };
+        var cluster = TestClusters.CreateState(
+            [member, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))],
+            stateOverrides: (1, EndpointState.NoLeader, null));
+
+        GetCauseAndStep(cluster).Should().Be((cause, step));
+    }
 
     [Fact]
     public void Every_runbook_case_refers_to_a_known_name()
@@ -73,7 +103,7 @@ public sealed class CauseDefinitionTests
     [InlineData(FailureReason.Dns, ConnectionProblem.DnsUnresponsive, "name_server_silent", "repair names")]
     [InlineData(FailureReason.Dns, ConnectionProblem.HostNotFound, "name_unknown", "correct configuration")]
     [InlineData(FailureReason.Connect, ConnectionProblem.ConnectionRefused, "down", "start member")]
-    [InlineData(FailureReason.Connect, ConnectionProblem.HostUnreachable, "cut_from_clients", "open way")]
+    [InlineData(FailureReason.Connect, ConnectionProblem.HostUnreachable, "unreachable", "look ")]
     [InlineData(FailureReason.Unavailable, ConnectionProblem.NoBackend, "no_backend", "open way")]
     [InlineData(FailureReason.Unavailable, ConnectionProblem.ClosedWithoutResponse, "wrong_scheme", "correct configuration")]
     [InlineData(FailureReason.Tls, ConnectionProblem.TlsRequired, "wrong_scheme", "correct configuration")]
@@ -109,7 +139,7 @@ public sealed class CauseDefinitionTests
     /// <summary>The kernel still accepts connections for a hung process. A machine that is down accepts none.</summary>
     [Theory]
     [InlineData(true, "silent", "look ")]
-    [InlineData(false, "cut_from_clients", "open way")]
+    [InlineData(false, "silent", "look ")]
     [InlineData(null, "silent", "look ")]
     public void Unresponsive_member_is_not_called_frozen_without_peer_traffic_samples(bool? accepts, string cause, string step)
     {
@@ -122,11 +152,11 @@ public sealed class CauseDefinitionTests
     /// <summary>The member's last get failed at second 0, and the other members have a leader.</summary>
     [Theory]
     [InlineData(FailureReason.LeaderChanged, 3, -1, -1, "leader_changed")]
-    [InlineData(FailureReason.LeaderChanged, 0, 1, -1, "cut_from_peers")]
+    [InlineData(FailureReason.LeaderChanged, 0, 1, -1, "no_leader")]
     [InlineData(FailureReason.NoLeader, 3, 1, -1, "leader_changed")]
-    [InlineData(FailureReason.NoLeader, 3, -1, -1, "cut_from_peers")]
+    [InlineData(FailureReason.NoLeader, 3, -1, -1, "no_leader")]
     [InlineData(FailureReason.NoLeader, 0, 1, 2, "leader_changed")]
-    [InlineData(FailureReason.NoLeader, 0, 2, 1, "cut_from_peers")]
+    [InlineData(FailureReason.NoLeader, 0, 2, 1, "no_leader")]
     internal void Member_that_has_regained_a_leader_is_not_reported_as_partitioned(
         FailureReason get, ulong leader, int statusAt, int putAt, string cause)
     {
@@ -173,23 +203,22 @@ public sealed class CauseDefinitionTests
                     PeerTraffic = CreatePeerTraffic(2, 0),
                 });
 
-        (FormatStep(cluster), cluster.FirstStep!.Endpoint).Should().Be(("open way", "m3:2379"));
+        FormatStep(cluster).Should().Be("look ");
         cluster.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().EndWith("the cluster may need it for quorum.");
     }
 
-    /// <summary>The member's backend is stalled, but it still persists entries and counts toward quorum.</summary>
     [Fact]
-    public void Stalled_member_needed_for_quorum_is_left_running_until_another_is_back()
+    public void Stalled_member_is_left_running_until_another_is_back()
     {
         var hung = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
         var diagnosed = DiagnosisSequence.Sustain(TestClusters.CreateState(
             [hung, CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2),
                 TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
-            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Database)));
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Disk)));
 
         FormatStep(diagnosed).Should().Be("start member");
         diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Look);
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().EndWith("the cluster may need it for quorum.");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().Contain("the cluster may need it for quorum.");
     }
 
     /// <summary>The peers receive traffic from the member, so a restart would not help.</summary>
@@ -241,8 +270,8 @@ public sealed class CauseDefinitionTests
     /// A single member has no peer traffic to check, so it must be checked on its own node.
     /// </summary>
     [Theory]
-    [InlineData(EndpointState.Healthy, "silent_alone", "look ")]
-    [InlineData(EndpointState.Unreachable, "silent_alone", "look ")]
+    [InlineData(EndpointState.Healthy, "silent", "look ")]
+    [InlineData(EndpointState.Unreachable, "silent", "look ")]
     internal void Unresponsive_single_member_is_checked_on_its_own_node(
         EndpointState before, string cause, string step)
     {
@@ -284,8 +313,8 @@ public sealed class CauseDefinitionTests
     /// same if its sample is older than those of the others.
     /// </summary>
     [Theory]
-    [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt, 0, "alarm_is_over", "stop member")]
-    [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace, 0, "alarm_is_over", "stop member")]
+    [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt, 0, "alarm_is_over", "look ")]
+    [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace, 0, "alarm_is_over", "look ")]
     [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt, 1000, "alarm_disarmed", "wait ")]
     [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace, 1000, "alarm_disarmed", "wait ")]
     internal void Alarm_is_diagnosed_as_stale_only_if_the_others_were_ahead_before_the_member_was_sampled(
@@ -304,23 +333,37 @@ public sealed class CauseDefinitionTests
         GetCauseAndStep(cluster with { Endpoints = [.. sampled] }).Should().Be((cause, step));
     }
 
+    /// <summary>The database file has 120 bytes. Before etcd 3.6, only the member's metrics report the quota.</summary>
     [Theory]
-    [InlineData(1000, "space_available", "disarm alarm")]
-    [InlineData(13, "no_space", "free space")]
-    public void NoSpace_alarm_is_only_disarmed_if_the_database_is_well_below_its_quota(long quota, string cause, string step)
+    [InlineData(1000, false, 118, "space_available", "disarm alarm")]
+    [InlineData(1000, true, 118, "space_available", "disarm alarm")]
+    [InlineData(130, false, 118, "no_space", "free space")]
+    [InlineData(130, true, 40, "fragmented", "free space")]
+    [InlineData(50, false, 60, "no_space", "free space")]
+    public void NoSpace_step_depends_on_the_quota_and_the_size_in_use(long quota, bool isFromMetrics, long inUse, string cause, string step)
     {
-        var status = TestMembers.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 1)], DbSize = 12, DbSizeQuota = quota };
+        var status = TestMembers.Status(1, 1) with
+        {
+            Alarms = [new MemberAlarm(AlarmKind.NoSpace, 1)],
+            DbSize = 120,
+            DbSizeInUse = inUse,
+            DbSizeQuota = isFromMetrics ? null : quota,
+        };
+        var metrics = StorageSamples.None.WithSample(new MemberMetricsSample(At(1), false, 7) { QuotaBytes = quota });
+        var member = TestClusters.CreateEndpoint(1, status, 1) with { Storage = isFromMetrics ? metrics : null };
+        var cluster = TestClusters.CreateState([member]);
 
-        GetCauseAndStep(TestClusters.CreateState([TestClusters.CreateEndpoint(1, status, 1)])).Should().Be((cause, step));
+        GetCauseAndStep(cluster).Should().Be((cause, step));
+        Diagnosis.Diagnose(cluster).FirstStep!.Text.Contains("defragment", StringComparison.Ordinal).Should().Be(cause == "fragmented");
     }
 
     /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
     [Theory]
     [InlineData(3, 40, 0, "disk_hangs", "stop member")]
-    [InlineData(3, 900, 0, "log_stands", "look ")]
-    [InlineData(11, 900, 0, "log_unread", "start log_reader")]
-    [InlineData(11, 900, 1, "entries_lost", "repair network")]
-    public void Member_metrics_attribute_an_idle_WAL_to_the_disk_the_network_or_blocked_log_output(
+    [InlineData(3, 900, 0, "entries_lost", "look ")]
+    [InlineData(11, 900, 0, "entries_lost", "look ")]
+    [InlineData(11, 900, 1, "entries_lost", "look ")]
+    public void Member_metrics_attribute_an_idle_WAL_to_the_disk_only_if_the_member_ignores_heartbeats(
         int seconds, int sent, int slowReads, string cause, string step)
     {
         var first = new MemberMetricsSample(At(1), false, 7) { SentToPeers = [1000, 1000] };
@@ -343,14 +386,11 @@ public sealed class CauseDefinitionTests
         }
     }
 
-    /// <summary>
-    /// etcd counts a read that gets no response from the leader only after logging it, so the count shows that log output is not blocked.
-    /// </summary>
     [Theory]
     [InlineData(2, 7, "reads_stand", "look ")]
-    [InlineData(12, 7, "reads_hang", "start log_reader")]
-    [InlineData(12, 8, "reads_wait", "repair network")]
-    public void Member_metrics_attribute_stalled_reads_to_the_leader_or_blocked_log_output(int seconds, int slow, string cause, string step)
+    [InlineData(12, 7, "reads_stand", "look ")]
+    [InlineData(12, 8, "reads_stand", "look ")]
+    public void Slow_read_counter_does_not_determine_the_cause_of_stalled_reads(int seconds, int slow, string cause, string step)
     {
         var first = new MemberMetricsSample(At(1), false, 7) { SlowReads = 7 };
         var samples = StorageSamples.None.WithSample(first)
@@ -389,14 +429,14 @@ public sealed class CauseDefinitionTests
             stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)));
 
         (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be(("writes_hang", "look "));
-        GetCauseAndStep(WithSlowDisk(diagnosed.State, "m1:2379")).Should().Be(("crawls", "relieve disk"));
+        GetCauseAndStep(WithSlowDisk(diagnosed.State, "m1:2379")).Should().Be(("slow_disk", "relieve disk"));
     }
 
     [Fact]
-    public void Corrupt_alarm_on_a_single_member_cluster_recommends_disarming_it() =>
+    public void Corrupt_alarm_on_a_single_member_cluster_is_not_disarmed_without_evidence() =>
         FormatStep(Diagnosis.Diagnose(TestClusters.CreateState(
             [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1)], stateOverrides: (1, EndpointState.Corrupt, null)))).Should()
-                .Be("disarm alarm");
+                .Be("look ");
 
     /// <summary>The behavior of one member cannot be attributed to an endpoint that fronts several members.</summary>
     [Fact]
@@ -409,7 +449,7 @@ public sealed class CauseDefinitionTests
         var diagnosed = Diagnosis.Diagnose(cluster);
 
         diagnosed.FirstStep!.Cause.Name.Should().Be("part_hangs");
-        diagnosed.Findings.Select(f => f.Text).Should().ContainMatch("*times out on some requests (a member behind it*");
+        diagnosed.Findings.Select(f => f.Text).Should().ContainMatch("*times out on some requests*");
     }
 
     private static EndpointSnapshot CreateFailingEndpoint(FailureReason reason, ConnectionProblem? problem, int number = 1)
