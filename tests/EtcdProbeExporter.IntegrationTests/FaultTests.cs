@@ -51,7 +51,7 @@ public sealed class FaultTests
         await WaitUntilRecoveredAsync(exporter, etcd, before);
         var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
         endedIncident.Id.Should().Be(incident.Id);
-        endedIncident.EndedBy.Should().StartWith($"{frozen.Endpoint} ({frozen.Name}) is healthy again after ");
+        endedIncident.EndedBy.Should().Be($"{frozen.Endpoint} ({frozen.Name}) is healthy again");
         (await exporter.ScrapeAsync()).ClusterMetric("incident_open").Should().Be(0);
     }
 

@@ -39,7 +39,7 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
     /// The fault may have begun before the first probe, so durations are lower bounds.
     /// </summary>
     public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(Diagnosis, EvaluationDelta.Empty).Incident is { } incident
-        ? IncidentHeadline.Format(incident, isStartKnown: false) : null;
+        ? IncidentHeadline.FormatWithoutHistory(incident) : null;
 
     /// <summary>Creates a report whose only finding is an internal error, so that the cluster does not appear healthy.</summary>
     /// <param name="action">What the exporter failed to do with the cluster, such as "diagnose".</param>

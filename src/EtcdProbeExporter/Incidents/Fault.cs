@@ -49,6 +49,9 @@ internal sealed record Fault
     [Description("Total time for which the fault was active, excluding gaps.")]
     public required double Seconds { get; init; }
 
+    /// <summary>The causes diagnosed so far. Null for a fault that was read from the journal or the API.</summary>
+    internal FaultEvidence? Evidence { get; init; }
+
     /// <summary>The definition of the fault's cause.</summary>
     [JsonIgnore]
     public Cause Definition =>

@@ -11,7 +11,17 @@ internal static class IncidentHeadline
 {
     private const int MaxListedEndpoints = 3;
 
-    public static string Format(Incident incident, bool isStartKnown = true)
+    public static string Format(Incident incident) =>
+        Format(incident, seconds => $" for {IncidentDuration.FormatOutage(incident, seconds)}");
+
+    /// <summary>
+    /// Formats an incident that was built from a single evaluation. The fault may have begun long before the first probe, so a duration is
+    /// a lower bound. A bound below one second is omitted.
+    /// </summary>
+    public static string FormatWithoutHistory(Incident incident) =>
+        Format(incident, seconds => seconds < 1 ? "" : $" for at least {FormatSeconds(Math.Floor(seconds))}");
+
+    private static string Format(Incident incident, Func<double, string> lasting)
     {
         var isOngoing = HasOngoingFault(incident);
         var cause = incident.Cause;
@@ -19,7 +29,7 @@ internal static class IncidentHeadline
         [
             $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
             .. DescribeOtherFaults(incident, isOngoing),
-            .. DescribeImpact(incident, isOngoing, isStartKnown ? "for" : "for at least"),
+            .. DescribeImpact(incident, isOngoing, lasting),
             .. isOngoing ? DescribeRecoveries(incident) : [],
         ];
         return $"{string.Join(". ", sentences)}.";
@@ -74,8 +84,8 @@ internal static class IncidentHeadline
         incident.Faults.Where(f => f.Endpoint is not null && f.Definition.Specificity == Specificity.Specific);
 
     /// <summary>Sentences that describe which writes failed and for how long.</summary>
-    /// <param name="lasting">The words that precede a duration.</param>
-    private static string[] DescribeImpact(Incident incident, bool isOngoing, string lasting)
+    /// <param name="lasting">Formats a number of seconds as the end of a sentence, with a leading space.</param>
+    private static string[] DescribeImpact(Incident incident, bool isOngoing, Func<double, string> lasting)
     {
         var (cost, cause) = (incident.Cost, incident.Cause.Definition);
         if (cost.NotWritableSeconds is not { } seconds)
@@ -95,7 +105,7 @@ internal static class IncidentHeadline
         var writes = isExporterSide ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
-            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints {lasting} {FormatSeconds(seconds)}";
+            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints{lasting(seconds)}";
             return writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds
                 ? [failed] : [failed, DescribeEndpointOutage(worst, isWorstFailing, lasting)];
         }
@@ -116,10 +126,10 @@ internal static class IncidentHeadline
                 ? "The cluster is still writable" : "The cluster remained writable"];
     }
 
-    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing, string lasting)
+    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing, Func<double, string> lasting)
     {
         var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
-        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")} {lasting} {FormatSeconds(endpoint.NotWritableSeconds)}";
+        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")}{lasting(endpoint.NotWritableSeconds)}";
     }
 
     private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));

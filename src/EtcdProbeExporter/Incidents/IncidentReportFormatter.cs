@@ -7,6 +7,8 @@ namespace EtcdProbeExporter.Incidents;
 /// <summary>Formats incidents for the <c>report</c> subcommand, as terminal text or as Markdown for a postmortem.</summary>
 internal static class IncidentReportFormatter
 {
+    private const int LabelWidth = 12;
+
     /// <param name="now">The time as of which the incidents are reported.</param>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     public static string FormatText(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
@@ -18,8 +20,8 @@ internal static class IncidentReportFormatter
                 .Append(TextWrapper.Wrap(incident.Sentence, incident.Cluster.Length + 2, "  ", width));
             foreach (var (name, value, _) in GetSummaryRows(incident, now, exporter))
             {
-                text.Append("  ").Append(name.PadRight(10))
-                    .Append(TextWrapper.Wrap(value, 12, "            ", width));
+                text.Append("  ").Append(name.PadRight(LabelWidth))
+                    .Append(TextWrapper.Wrap(value, LabelWidth + 2, new string(' ', LabelWidth + 2), width));
             }
 
             text.Append("  timeline\n");
@@ -72,11 +74,11 @@ internal static class IncidentReportFormatter
 
         if (cost.NotWritableSeconds is > 0 and var seconds)
         {
-            parts.Add($"no endpoint acknowledged writes for {FormatDuration(seconds)}");
+            parts.Add($"no endpoint acknowledged writes for {IncidentDuration.FormatOutage(incident, seconds)}");
         }
 
-        parts.AddRange(cost.Endpoints.Select(
-            e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for {FormatDuration(e.NotWritableSeconds)}"));
+        parts.AddRange(cost.Endpoints.Select(e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for "
+            + IncidentDuration.FormatOutage(incident, e.NotWritableSeconds)));
         if (cost.SlowestWriteSeconds is { } slowest)
         {
             parts.Add($"the slowest successful write took {DisplayFormat.FormatLatency(TimeSpan.FromSeconds(slowest))}");
@@ -87,7 +89,7 @@ internal static class IncidentReportFormatter
 
     private static IEnumerable<ReportRow> GetSummaryRows(Incident incident, DateTimeOffset now, Uri? exporter)
     {
-        var (duration, formatTime) = (DisplayFormat.FormatDuration(incident.Duration), TimeFormat.CreateIncidentFormatter(incident, now));
+        var (duration, formatTime) = (IncidentDuration.Format(incident), TimeFormat.CreateIncidentFormatter(incident, now));
         yield return new("when", incident.Ended is { } end
             ? $"{DisplayFormat.FormatTimestamp(incident.Began)} to {DisplayFormat.FormatTimestamp(end)}, {duration}"
             : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {duration}, "
@@ -108,7 +110,7 @@ internal static class IncidentReportFormatter
 
         if (incident.Ended is null && cause is { Until: null, DoNow: { Length: > 0 } step }) // A resolved cause needs no action.
         {
-            yield return new("do now", step);
+            yield return new("first step", step);
         }
 
         foreach (var alert in RootCauseSelector.GetRunbooks(incident))
@@ -142,8 +144,6 @@ internal static class IncidentReportFormatter
             yield return (formatTime(timelineEvent.At), timelineEvent.Text);
         }
     }
-
-    private static string FormatDuration(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));
 
     /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML.</summary>
     private static string EscapeMarkdown(string text) => text

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
@@ -64,9 +63,6 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>See <see cref="IncidentCostAccumulator"/>.</summary>
     private DateTimeOffset? LastAcknowledgedAt { get; init; }
 
-    /// <summary>The number of seconds that each endpoint has spent in each faulty state.</summary>
-    private ImmutableDictionary<FaultKey, double> StateSeconds { get; init; } = ImmutableDictionary<FaultKey, double>.Empty;
-
     public IncidentTracker Update(Diagnosis diagnosis, EvaluationDelta delta)
     {
         var faults = GetFaults(diagnosis);
@@ -84,14 +80,12 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         var isFirst = !IsOpen;
         var previous = isFirst ? OpenIncident(state, delta, faults) : Incident!;
         var costs = new IncidentCostAccumulator(previous.Cost, isFirst ? null : LastAcknowledgedAt).Update(state, delta, isFirst);
-        var stateSeconds = UpdateStateSeconds(isFirst ? StateSeconds.Clear() : StateSeconds, previous.Faults, faults, delta.Elapsed);
-        var incident = ExtendIncident(previous, (state.TakenAt, delta), faults, stateSeconds) with { Cost = costs.Cost };
+        var incident = ExtendIncident(previous, (state.TakenAt, delta), faults) with { Cost = costs.Cost };
         var next = this with
         {
             PreviousIncident = null,
             Incident = incident,
             LastAcknowledgedAt = costs.LastAcknowledgedAt,
-            StateSeconds = stateSeconds,
         };
         if (faults.Count > 0)
         {
@@ -170,7 +164,6 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 Timeline = [.. incident.Timeline.Where(e => e.At >= began)],
             },
             LastAcknowledgedAt = null,
-            StateSeconds = StateSeconds.RemoveRange(StateSeconds.Keys.Where(key => ongoing.TrueForAll(f => FaultKey.FromFault(f) != key))),
             Recovered = null,
             HealthyDuration = TimeSpan.Zero,
             RecoveryText = null,
@@ -229,16 +222,14 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     private static string CreateId(string cluster, DateTimeOffset began) => $"{cluster}-{began.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}";
 
-    private static Incident ExtendIncident(
-        Incident incident,
-        (DateTimeOffset At, EvaluationDelta Delta) now,
-        List<Fault> faults,
-        ImmutableDictionary<FaultKey, double> stateSeconds)
+    private static Incident ExtendIncident(Incident incident, (DateTimeOffset At, EvaluationDelta Delta) now, List<Fault> faults)
     {
+        var elapsed = now.Delta.Elapsed.TotalSeconds;
         var recorded = incident.Faults.Select(f => faults.Find(n => FindRecordedFault(n, incident.Faults) == f) is { } current
-            ? MergeFault(f, current, stateSeconds) with { Seconds = f.Seconds + now.Delta.Elapsed.TotalSeconds }
-            : f with { Until = f.Until ?? now.At });
-        var added = faults.Where(n => FindRecordedFault(n, incident.Faults) is null);
+            ? ContinueFault(f, current, elapsed)
+            : EndFault(f, now.At));
+        var added = faults.Where(n => FindRecordedFault(n, incident.Faults) is null)
+            .Select(n => n with { Evidence = FaultEvidence.Create(n, elapsed) });
         var events = incident.Timeline.Concat(now.Delta.Events).ToList();
         var surplus = events.Count - MaxEvents;
         if (surplus > 0)
@@ -274,39 +265,40 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         recorded.State != current.State && recorded.Definition.Specificity == Specificity.Specific
             && current.Definition.Specificity != Specificity.Specific;
 
-    private static ImmutableDictionary<FaultKey, double> UpdateStateSeconds(
-        ImmutableDictionary<FaultKey, double> stateSeconds, IReadOnlyList<Fault> recorded, List<Fault> faults, TimeSpan elapsed)
+    /// <summary>Adds the current evaluation to a recorded fault. The name of a removed member and the highest severity are kept.</summary>
+    private static Fault ContinueFault(Fault recorded, Fault current, double elapsed)
     {
-        foreach (var fault in recorded.Where(f => !stateSeconds.ContainsKey(FaultKey.FromFault(f)))) // Restored from the journal.
+        // A fault that was restored from the journal has no evidence other than its recorded cause.
+        var evidence = recorded.Evidence ?? FaultEvidence.Create(recorded, recorded.Seconds);
+        if (current.Member.Length > 0 || recorded.Member.Length == 0)
         {
-            stateSeconds = stateSeconds.Add(FaultKey.FromFault(fault), fault.Seconds);
+            evidence = evidence.Add(current, elapsed);
         }
 
-        return stateSeconds.SetItems(faults.Select(f => KeyValuePair.Create(
-            FaultKey.FromFault(f),
-            stateSeconds.TryGetValue(FaultKey.FromFault(f), out var seconds) ? seconds + elapsed.TotalSeconds
-                : FindRecordedFault(f, recorded) is not null ? elapsed.TotalSeconds
-                : f.Seconds)));
-    }
-
-    /// <summary>
-    /// Merges a current fault into the recorded one. The more specific description wins, and between equally specific ones the state that
-    /// lasted longest, because restarting a hung member briefly makes it refuse connections. The name of a removed member and the highest
-    /// severity are kept.
-    /// </summary>
-    private static Fault MergeFault(Fault recorded, Fault current, ImmutableDictionary<FaultKey, double> stateSeconds)
-    {
-        var (recordedSpecificity, currentSpecificity) = (recorded.Definition.Specificity, current.Definition.Specificity);
-        var isBetter = currentSpecificity < recordedSpecificity || (currentSpecificity == recordedSpecificity
-            && stateSeconds[FaultKey.FromFault(current)] >= stateSeconds[FaultKey.FromFault(recorded)]);
-        var better = isBetter && current.Member.Length >= Math.Min(1, recorded.Member.Length) ? current : recorded;
-        return better with
+        return WithBestCause(recorded, evidence, isOngoing: true) with
         {
             Member = current.Member.Length > 0 ? current.Member : recorded.Member,
             Level = recorded.IsCritical ? recorded.Level : current.Level,
             DoNow = current.DoNow, // An earlier step may no longer be safe.
-            Since = recorded.Since,
             Until = null,
+            Seconds = recorded.Seconds + elapsed,
+        };
+    }
+
+    private static Fault EndFault(Fault recorded, DateTimeOffset at) => recorded.Until is not null ? recorded
+        : (recorded.Evidence is { } evidence ? WithBestCause(recorded, evidence, isOngoing: false) : recorded) with { Until = at };
+
+    private static Fault WithBestCause(Fault recorded, FaultEvidence evidence, bool isOngoing)
+    {
+        var best = evidence.SelectBest(isOngoing);
+        return recorded with
+        {
+            Alert = best.Alert,
+            State = best.State,
+            Stall = best.Stall,
+            Cause = best.Cause,
+            Text = best.Text,
+            Evidence = evidence,
         };
     }
 
@@ -373,9 +365,4 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         FailureReason.Unavailable => endedAt,
         _ => null,
     };
-
-    private readonly record struct FaultKey(string Alert, string? Endpoint, string? State)
-    {
-        public static FaultKey FromFault(Fault fault) => new(fault.Alert, fault.Endpoint, fault.State);
-    }
 }

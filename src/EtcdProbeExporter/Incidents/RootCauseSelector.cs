@@ -14,6 +14,9 @@ internal static class RootCauseSelector
     /// </summary>
     public static readonly TimeSpan DetectionWindow = TimeSpan.FromSeconds(30);
 
+    /// <summary>A brief fault is not the cause of one that lasted at least this many times as long.</summary>
+    private const int MomentaryFactor = 10;
+
     // The alerts of the consequences, most informative first.
     private static readonly List<string> ConsequenceOrder =
     [
@@ -42,7 +45,8 @@ internal static class RootCauseSelector
         var faults = all.ToLookup(f => f.Definition.Specificity);
         // When the leader is partitioned, all members lose their leader, but only the partitioned one stays without a leader.
         var vague = faults[Specificity.Vague].MaxBy(f => f.Seconds);
-        var candidates = faults[Specificity.Specific].Where(f => vague is null || !IsOutlasted(f, vague)).ToList();
+        var candidates = faults[Specificity.Specific].Where(f => !IsMomentary(f, all) && (vague is null || !IsOutlasted(f, vague)))
+            .ToList();
         var early = candidates.FindAll(f => f.Since - firstSince <= DetectionWindow);
         var specific = early.Count > 0 ? early : candidates.FindAll(f => vague is null || Outweighs(f, vague, all));
         var earliest = specific.MinBy(f => f.Since)
@@ -53,6 +57,20 @@ internal static class RootCauseSelector
         // A failing member passes through several states. The longest one best describes its problem.
         return specific.Where(f => f.Endpoint == earliest.Endpoint).MaxBy(f => f.Seconds) ?? earliest;
     }
+
+    /// <summary>
+    /// Whether a resolved fault was too brief to explain a much longer one. A consistency violation and a confirmed split brain are proven
+    /// by a single observation. A connection failure is direct evidence, so only another specific fault outweighs it.
+    /// </summary>
+    private static bool IsMomentary(Fault fault, IReadOnlyList<Fault> all) =>
+        fault is { Until: not null, Seconds: < FaultEvidence.HoldSeconds }
+        && fault.Definition != ClusterCauses.ConsistencyViolated && fault.Definition != ClusterCauses.SplitBrain
+        && all.Any(other => other.Seconds > MomentaryFactor * Math.Max(1, fault.Seconds) && other.Definition.Specificity switch
+        {
+            Specificity.Specific => true,
+            Specificity.Vague => !fault.Definition.IsConnectionFailure,
+            _ => false,
+        });
 
     /// <summary>
     /// Whether a member stayed without a leader, while the others had one, for much longer than another member's fault lasted. That fault

@@ -93,12 +93,13 @@ internal static class TimelineEventFactory
             After = endpoint.State.Label(),
         };
 
+    // A recovery event has no duration. The time in the last state is shorter than the fault, which began before it was detected and may
+    // have passed through several states.
     private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, Diagnosis current) =>
         current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
             ? fault.Text
             : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} is {endpoint.State.Label()}"
-                + (last is null || endpoint.EnteredAt <= last.EnteredAt || last.Traits.IsNormal ? ""
-                    : $" again after {DisplayFormat.FormatDuration(endpoint.EnteredAt - last.EnteredAt)} in state {last.State.Label()}");
+                + (endpoint.IsHealthy && last is { Traits.IsNormal: false } ? " again" : "");
 
     /// <summary>Whether no probe of the endpoint has completed yet.</summary>
     private static bool HasNoResults(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
@@ -174,13 +175,13 @@ internal static class TimelineEventFactory
         foreach (var raised in alarms.Except(previousAlarms))
         {
             yield return Create(
-                current, EventKind.Alarm, $"alarm {raised.Label} was raised for {GetAlarmSubject(raised.MemberId, current.View)}");
+                current, EventKind.Alarm, $"alarm {raised.Label} was raised for {GetAlarmSubject(raised.MemberId, previous, current)}");
         }
 
         foreach (var cleared in previousAlarms.Except(alarms))
         {
             yield return Create(
-                current, EventKind.Alarm, $"alarm {cleared.Label} was disarmed for {GetAlarmSubject(cleared.MemberId, current.View)}");
+                current, EventKind.Alarm, $"alarm {cleared.Label} was disarmed for {GetAlarmSubject(cleared.MemberId, previous, current)}");
         }
     }
 
@@ -255,9 +256,14 @@ internal static class TimelineEventFactory
         }
     }
 
-    private static string GetLeaderName(LeaderClaim leader, ClusterState current) => MemberNames.Format(leader, current.View.MemberList);
+    // A claim has no name if it was recorded before the member list was known.
+    private static string GetLeaderName(LeaderClaim leader, ClusterState current) => leader.MemberName.Length > 0
+        ? MemberNames.Format(leader, current.View.MemberList)
+        : MemberNames.Format(leader.MemberId, current.View.MemberList);
 
-    private static string GetAlarmSubject(ulong id, ClusterView view) => id == 0 ? "the cluster" : MemberNames.Format(id, view.MemberList);
+    // A member that was just removed is only in the previous list.
+    private static string GetAlarmSubject(ulong id, ClusterState previous, ClusterState current) => id == 0 ? "the cluster"
+        : MemberNames.Format(id, (current.View.MemberList?.Any(m => m.Id == id) == true ? current : previous).View.MemberList);
 
     public static TimelineEvent Create(ClusterState current, EventKind kind, string text) =>
         new() { At = current.TakenAt, Cluster = current.Name, Kind = kind, Text = text };

@@ -13,7 +13,8 @@ namespace EtcdProbeExporter.Reports;
 internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<TableCell>> Rows)
 {
     /// <summary>The columns of the probe results table.</summary>
-    public static readonly IReadOnlyList<string> ProbeColumns = ["Endpoint", "Name", "State", "Put", "Get", "Serializable", "Status"];
+    public static readonly IReadOnlyList<string> ProbeColumns =
+        ["Endpoint", "Name", "State", "Put", "Get", "Serializable get", "Status RPC"];
 
     /// <summary>The columns of the member table, which correspond to those of <c>etcdctl endpoint status</c>.</summary>
     public static readonly IReadOnlyList<string> MemberColumns =

@@ -32,8 +32,8 @@ internal static class StatusTextFormatter
             .Append(TextWrapper.Wrap(GetHeadline(report, incident), state.Name.Length + 2, "  ", width));
         if (report.Diagnosis.FirstStep is { } step)
         {
-            text.Append("  ").Append(Colorize(Bold, "do now:", useColor)).Append(' ')
-                .Append(TextWrapper.Wrap(step.Text, "  do now: ".Length, "  ", width));
+            text.Append("  ").Append(Colorize(Bold, "first step:", useColor)).Append(' ')
+                .Append(TextWrapper.Wrap(step.Text, "  first step: ".Length, "  ", width));
         }
 
         if (report.Diagnosis.FirstStep is not null || incident is not null || report.Headline is not null)

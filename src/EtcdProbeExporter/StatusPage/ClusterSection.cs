@@ -27,7 +27,7 @@ internal static class ClusterSection
 
         if (report.Diagnosis.FirstStep is { } step)
         {
-            html.Add($"<p class=\"now\"><strong>Do now:</strong> {step.Text}</p>\n");
+            html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");
         }
 
         FindingList.Write(html, report.Diagnosis);

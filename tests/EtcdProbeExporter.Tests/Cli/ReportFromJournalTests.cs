@@ -26,7 +26,7 @@ public sealed class ReportFromJournalTests : IDisposable
         code.Should().Be(ExitCode.Success);
         var lastWrittenAt = states.Lines[^1].At.UtcDateTime;
         output.ToString().Should().MatchRegex(
-            $"  when      since 2026-03-01 02:59:55 UTC, for [0-9]+ s, ongoing as of {lastWrittenAt:yyyy-MM-dd HH:mm:ss} UTC\n");
+            $"  when        since 2026-03-01 02:59:55 UTC, for [0-9]+ s, ongoing as of {lastWrittenAt:yyyy-MM-dd HH:mm:ss} UTC\n");
     }
 
     public void Dispose() => File.Delete(_file);

@@ -24,22 +24,22 @@ public sealed class IncidentReportFormatterTests
         IncidentReportFormatter.FormatText(
             _recorder.History.Incidents, TestClusters.Now.AddMinutes(5), new Uri("http://exporter:10379/"), 100).Should().Be(
             """
-            prod: m1 could not write its WAL to disk. Writes through m1 failed for 26 s. The cluster remained
+            prod: m1 could not write its WAL to disk. Writes through m1 failed for 27 s. The cluster remained
               writable.
-              when      2026-03-01 02:59:55 UTC to 2026-03-01 03:00:22 UTC, 27 s
-              cause     m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
-                        advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
-                        Serializable read and status still succeed. Writes fail for clients that use only this
-                        endpoint, but succeed through other endpoints
-              also      02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
-                        (m2) at term 12083: its disk is likely stalled
-              also      03:00:02 m1 is already out of the quorum, and the failure of another member will stop
-                        all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: m1
-                        (disk stalled)
-              impact    1 probe write failed; writes through m1 failed for 26 s; the slowest successful write
-                        took 300 ms
-              ended by  m1:2379 (m1) is healthy
-              runbook   http://exporter:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379
+              when        2026-03-01 02:59:55 UTC to 2026-03-01 03:00:22 UTC, 27 s
+              cause       m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
+                          advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
+                          Serializable read and status still succeed. Writes fail for clients that use only this
+                          endpoint, but succeed through other endpoints
+              also        02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
+                          (m2) at term 12083: its disk is likely stalled
+              also        03:00:02 m1 is already out of the quorum, and the failure of another member will stop
+                          all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: m1
+                          (disk stalled)
+              impact      1 probe write failed; writes through m1 failed for 27 s; the slowest successful write
+                          took 300 ms
+              ended by    m1:2379 (m1) is healthy again
+              runbook     http://exporter:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379
               timeline
                 03:00:02  m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
                           advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
@@ -47,7 +47,7 @@ public sealed class IncidentReportFormatterTests
                           endpoint, but succeed through other endpoints
                 03:00:02  m2 is the leader at term 12083 (previous leader: m1)
                 03:00:02  evidence
-                03:00:22  m1:2379 (m1) is healthy
+                03:00:22  m1:2379 (m1) is healthy again
                 03:00:22  m1 is the leader at term 2 (previous leader: m2)
                 03:00:22  the leadership conflict is resolved
 
@@ -60,10 +60,10 @@ public sealed class IncidentReportFormatterTests
         var recorder = new HistoryRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.RecordResampled(TestClusters.HungLeader(), 20);
-        FormatReport().Should().Contain(" ongoing as of ").And.Contain("  do now    Stop member m1");
+        FormatReport().Should().Contain(" ongoing as of ").And.Contain("  first step  Stop member m1");
 
         recorder.Record(TestClusters.Healthy(), 2);
-        FormatReport().Should().Contain(" recovering as of ").And.NotContain("do now");
+        FormatReport().Should().Contain(" recovering as of ").And.NotContain("first step");
 
         string FormatReport() => IncidentReportFormatter.FormatText([recorder.LatestIncident], TestClusters.Now, null, 100);
     }
@@ -75,7 +75,7 @@ public sealed class IncidentReportFormatterTests
             [_recorder.LatestIncident with { Began = TestClusters.Now.AddHours(-4) }], TestClusters.Now, null, 100);
 
         text.Should().Contain("\n    2026-03-01 03:00:02  m2 is the leader at term 12083")
-            .And.Contain("  also      2026-03-01 02:59:55 m1:2379")
+            .And.Contain("  also        2026-03-01 02:59:55 m1:2379")
             .And.NotContain("\n    03:");
     }
 
@@ -104,15 +104,15 @@ public sealed class IncidentReportFormatterTests
         IncidentReportFormatter.FormatText([_recorder.LatestIncident with { Faults = [.. _recorder.LatestIncident.Faults, quorumLost] }],
             TestClusters.Now, new Uri("http://e/"), 100)
             .Should().Contain(
-                "  runbook   http://e/runbooks/EtcdQuorumLost?cluster=prod\n"
-                    + "  runbook   http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379\n");
+                "  runbook     http://e/runbooks/EtcdQuorumLost?cluster=prod\n"
+                    + "  runbook     http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379\n");
     }
 
     [Fact]
     public void Report_gives_the_runbook_command_when_the_exporter_address_is_unknown()
     {
         IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, null, 100).Should()
-            .Contain("\n  runbook   etcd-probe-exporter runbook EtcdEndpointWriteStalled\n");
+            .Contain("\n  runbook     etcd-probe-exporter runbook EtcdEndpointWriteStalled\n");
         IncidentReportFormatter.FormatMarkdown([_recorder.LatestIncident], TestClusters.Now, null).Should()
             .Contain("| runbook | `etcd-probe-exporter runbook EtcdEndpointWriteStalled` |\n");
     }

@@ -36,9 +36,9 @@ public sealed class IncidentTests
         var closed = _recorder.LatestIncident;
 
         closed.Ended.Should().Be(TestClusters.Now.AddSeconds(34));
-        closed.EndedBy.Should().Be("m1:2379 (m1) is healthy");
+        closed.EndedBy.Should().Be("m1:2379 (m1) is healthy again");
         closed.Sentence.Should().Be(
-            "m1 could not write its WAL to disk. Writes through m1 failed for 38 s. The cluster remained writable.");
+            "m1 could not write its WAL to disk. Writes through m1 failed for 39 s. The cluster remained writable.");
         closed.Cost.WritesFailed.Should().Be(1);
         closed.Faults.Should().OnlyContain(f => f.Until == closed.Ended);
         _recorder.History.Incidents.Should().HaveCount(1);

@@ -29,7 +29,7 @@ public sealed class TimelineEventFactoryTests
     }
 
     [Fact]
-    public void State_change_event_uses_the_finding_and_recovery_event_reports_the_duration()
+    public void State_change_event_uses_the_finding_and_recovery_event_has_no_duration()
     {
         var unhealthy = WithStateEnteredAt(HistoryRecorder.CreateCluster(leader: 2, 1), 0);
 
@@ -37,7 +37,7 @@ public sealed class TimelineEventFactoryTests
             "State m1:2379 healthy>unreachable: m1:2379 (m1) is down: put, get, serializable read and status failed "
             + "(connect error: Connection refused)");
         FormatEvents(unhealthy, WithStateEnteredAt(HistoryRecorder.CreateCluster(leader: 2), 12)).Should().Equal(
-            "State m1:2379 unreachable>healthy: m1:2379 (m1) is healthy again after 12 s in state unreachable");
+            "State m1:2379 unreachable>healthy: m1:2379 (m1) is healthy again");
     }
 
     [Theory]
@@ -152,6 +152,19 @@ public sealed class TimelineEventFactoryTests
         FormatEvents(alarmed, unavailable).Concat(FormatEvents(unavailable, alarmed)).Where(IsAlarm).Should().BeEmpty("no member responds");
 
         static bool IsAlarm(string text) => text.StartsWith("Alarm", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Members_are_named_even_if_a_claim_or_the_current_list_lacks_the_name()
+    {
+        var nameless = Healthy with { View = Healthy.View with { Leader = new LeaderClaim(2, "", "", 7) } };
+        var status = TestMembers.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.Corrupt, 3)] };
+        var alarmed =
+            TestClusters.CreateState([TestClusters.CreateEndpoint(1, status), .. Healthy.Endpoints.Skip(1).Select(e => e.Probes)]);
+        var removed = Healthy with { View = Healthy.View with { MemberList = TestMembers.MemberList(2) } };
+
+        FormatEvents(Healthy, nameless).Should().Equal("Leader m1>m2: m2 is the leader at term 7 (previous leader: m1)");
+        FormatEvents(alarmed, removed).Should().Contain("Alarm: alarm CORRUPT was disarmed for m3");
     }
 
     [Fact]

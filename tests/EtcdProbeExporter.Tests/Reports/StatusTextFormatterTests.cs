@@ -19,9 +19,9 @@ public sealed class StatusTextFormatterTests
             """
             prod: m1 cannot write its WAL to disk. Writes through m1 have failed for at
               least 5 s. The cluster is still writable.
-              do now: Stop member m1 on node m1: its disk is hung. It serves no writes and
-              does not participate in quorum. Stopping it lets clients with other endpoints
-              fail over.
+              first step: Stop member m1 on node m1: its disk is hung. It serves no writes
+              and does not participate in quorum. Stopping it lets clients with other
+              endpoints fail over.
               writable, leader m2 (m2:2379) at term 12083, tolerates 0 failures
 
             CRITICAL  m1:2379 (m1) is not completing writes (write_stalled): its raft index
@@ -35,10 +35,10 @@ public sealed class StatusTextFormatterTests
                       m2:2379 (m2) at term 12083 [EtcdStaleLeader]
             runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled
 
-            ENDPOINT  NAME  STATE          PUT      GET      SERIALIZABLE  STATUS
-            m1:2379   m1    write_stalled  timeout  timeout  4.0 ms        5.0 ms
-            m2:2379   m2    healthy        2.0 ms   3.0 ms   4.0 ms        5.0 ms
-            m3:2379   m3    healthy        2.0 ms   3.0 ms   4.0 ms        5.0 ms
+            ENDPOINT  NAME  STATE          PUT      GET      SERIALIZABLE GET  STATUS RPC
+            m1:2379   m1    write_stalled  timeout  timeout  4.0 ms            5.0 ms
+            m2:2379   m2    healthy        2.0 ms   3.0 ms   4.0 ms            5.0 ms
+            m3:2379   m3    healthy        2.0 ms   3.0 ms   4.0 ms            5.0 ms
             cluster probe: put 3.0 ms, get 3.0 ms
 
             ENDPOINT  ID  VERSION  DB SIZE  LEADER  LEARNER  TERM   INDEX  APPLIED

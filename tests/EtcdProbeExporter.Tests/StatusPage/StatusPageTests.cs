@@ -136,7 +136,7 @@ public sealed class StatusPageTests
         var page = System.Net.WebUtility.HtmlDecode(
             RenderPage(new ClusterReport(diagnosis with { Findings = [other, .. diagnosis.Findings.Skip(1)] })));
 
-        page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {diagnosis.FirstStep!.Text}</p>")
+        page.Should().Contain($"<p class=\"now\"><strong>First step:</strong> {diagnosis.FirstStep!.Text}</p>")
             .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> check <m1></p>");
     }
 

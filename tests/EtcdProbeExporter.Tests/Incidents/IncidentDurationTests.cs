@@ -1,0 +1,53 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Incidents;
+
+/// <summary>Tests that the durations of an incident agree with each other and claim no more than the exporter observed.</summary>
+public sealed class IncidentDurationTests
+{
+    private readonly HistoryRecorder _recorder = new();
+
+    [Theory]
+    [InlineData(5)] // The incident is still in its recovery period.
+    [InlineData(11)]
+    public void Report_shows_one_duration_for_an_outage_that_spans_the_incident(int healthySeconds)
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(TestClusters.HungLeader(), 20);
+        _recorder.Record(TestClusters.Healthy(), healthySeconds);
+
+        var report = IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, null, 1000);
+
+        Regex.Matches(report, @" (\d+ s|less than a second)\b").Select(m => m.Groups[1].Value).Should().Equal("27 s", "27 s", "27 s");
+        OpenIncidentDocument.FromIncident(_recorder.LatestIncident)!.DurationSeconds.Should().Be(27);
+    }
+
+    [Theory]
+    [InlineData(3, "3 s")]
+    [InlineData(21, "21 s")]
+    [InlineData(31, "27 s")] // The last acknowledged write precedes the first failed one by up to an interval.
+    public void Write_outage_keeps_a_shorter_duration_but_never_exceeds_the_incident(double seconds, string expected)
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(TestClusters.HungLeader(), 20);
+        _recorder.Record(TestClusters.Healthy(), 11);
+
+        (_recorder.LatestIncident with { Cost = new IncidentCost { NotWritableSeconds = seconds } }).Sentence.Should()
+            .EndWith($"on all endpoints for {expected}.");
+    }
+
+    [Fact]
+    public void Fault_that_predates_the_exporter_has_a_lower_bound_as_its_duration()
+    {
+        _recorder.Record(TestClusters.HungLeader(), 10);
+
+        _recorder.LatestIncident.Sentence.Should().Contain("Writes through m1 have failed for at least 15 s.");
+    }
+
+    [Fact]
+    public void Check_gives_no_duration_for_a_fault_that_it_saw_for_less_than_a_second() =>
+        TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 2, 1)).Headline.Should().Contain("Writes through m1 have failed.");
+}
