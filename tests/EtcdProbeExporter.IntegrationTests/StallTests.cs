@@ -15,7 +15,7 @@ public sealed class StallTests
     private static readonly Dictionary<string, string> HeadlineByLocation = new()
     {
         ["log"] = "cannot write its WAL to disk",
-        ["database"] = "cannot commit to its backend database",
+        ["database"] = "has a blocked backend database",
         ["defragmentation"] = "is defragmenting its database",
     };
 
@@ -25,7 +25,7 @@ public sealed class StallTests
     public async Task Member_with_stalled_WAL_does_not_count_toward_quorum(bool isLeader) => await AssertStallAsync(
         isLeader, m => m.DelayWalFsyncAsync(StallDuration), ["write_stalled"], "log", tolerance: 0,
         "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
-        "its raft index has stopped advancing, so a WAL write is likely blocked");
+        "raft index stopped at ");
 
     [EtcdTheory("strace")]
     [InlineData(false)]
@@ -33,8 +33,7 @@ public sealed class StallTests
     public async Task Member_with_stalled_backend_still_counts_toward_quorum(bool isLeader) => await AssertStallAsync(
         isLeader, m => m.DelayBackendFsyncAsync(StallDuration), ["write_stalled"], "database", tolerance: 1,
         "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
-        "its metrics show WAL writes but no backend commits",
-        "The member still counts toward quorum");
+        "backend blocked; WAL writes continue");
 
     [EtcdTheory("strace")]
     [InlineData(false)]
@@ -56,8 +55,7 @@ public sealed class StallTests
             },
             ["defragmenting"], "defragmentation", tolerance: 1,
             "warning EtcdEndpointDown",
-            "is defragmenting its database: requests that need the backend are blocked until it finishes",
-            "The member still counts toward quorum");
+            "is defragmenting its database");
         await defragmentation!;
     }
 
@@ -78,11 +76,7 @@ public sealed class StallTests
             await Condition.ThroughoutAsync(
                 TimeSpan.FromSeconds(8), async () => (await exporter.ScrapeAsync()).StallLocation(hung).Should().Be("backend"));
             (await exporter.GetFindingsAsync()).Should()
-                .Contain(f =>
-                f.Contains(
-                    "its backend is blocked, likely by a defragmentation, a snapshot or the disk. "
-                        + "Its metrics would show which, but they are unavailable (",
-                    StringComparison.Ordinal));
+                .Contain(f => f.Contains("backend blocked; member metrics unavailable (", StringComparison.Ordinal));
         }
 
         await WaitUntilHealthyAsync(exporter, etcd);

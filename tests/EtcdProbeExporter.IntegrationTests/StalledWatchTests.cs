@@ -34,7 +34,7 @@ public sealed class StalledWatchTests
         others.Should().OnlyContain(m => during.State(m) == "healthy");
         var summary = $"critical EtcdWatchStalled: {proxy.Endpoint} (m0) is not delivering watch events (watch_stalled): ";
         (await exporter.GetFindingsAsync()).Should().Contain(f => f.StartsWith(summary, StringComparison.Ordinal)
-            && f.Contains("the last ", StringComparison.Ordinal) && f.Contains("Put and get still succeed", StringComparison.Ordinal));
+            && f.Contains("the last ", StringComparison.Ordinal) && f.Contains("puts and gets succeed", StringComparison.Ordinal));
 
         proxy.ResumeWatches();
         await exporter.EventuallyAsync(AreAllHealthy, "watch events arrive again", 60);

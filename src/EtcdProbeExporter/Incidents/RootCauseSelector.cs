@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -76,7 +77,7 @@ internal static class RootCauseSelector
     /// Whether a member stayed without a leader, while the others had one, for much longer than another member's fault lasted. That fault
     /// then cannot be the explanation.
     /// </summary>
-    private static bool IsOutlasted(Fault specific, Fault vague) => vague.Definition.Name == EndpointCauses.PartitionedFromPeers.Name
+    private static bool IsOutlasted(Fault specific, Fault vague) => vague.Definition.State == EndpointState.NoLeader
         && specific.Until is not null && specific.Endpoint != vague.Endpoint
         && vague.Seconds - specific.Seconds > DetectionWindow.TotalSeconds;
 

@@ -53,9 +53,9 @@ public sealed class RunbookStepsTests
     {
         var steps = RunbookSteps.ForAlert("EtcdEndpointWriteStalled");
 
-        steps.GetText(["disk"]).Should().Be(steps.GetText(["log"])).And.Be(RunbookSteps.ForAlert("EtcdDiskStalled").GetText([]))
-            .And.StartWith("Stop member");
-        steps.GetText(["apply"]).Should().StartWith("Wait").And.Contain("do not restart");
+        steps.GetText(["disk_hangs"]).Should().StartWith("Stop member");
+        steps.GetText(["log"]).Should().StartWith("Cause not determined. Check the disk");
+        steps.GetText(["apply"]).Should().StartWith("Cause not determined.").And.Contain("Do not restart");
         steps.GetText(["nothing", "cluster"]).Should().StartWith("Wait, and do not restart any member");
         steps.GetText(["unclear", "write_stalled"]).Should().Be(steps.Steps[^1].Text);
     }

@@ -14,8 +14,7 @@ public sealed class IncidentCauseTests
     private static readonly List<Cause> StallCauses = [.. EndpointCauses.All.Where(c => c.State == EndpointState.WriteStalled)];
     private static readonly Cause Disk = StallCauses.First(c => c.Action == RemediationAction.Stop);
 
-    private static readonly Cause Other = StallCauses.First(c => c.Name != Disk.Name && c.Specificity == Specificity.Specific
-        && c.Action is not (RemediationAction.Look or RemediationAction.Wait));
+    private static readonly Cause Other = StallCauses.First(c => c.Name != Disk.Name && c.Specificity == Specificity.Specific);
 
     private static readonly Cause Undetermined = StallCauses.First(
         c => c.Action == RemediationAction.Look && c.Alert.Name == AlertCatalog.EndpointWriteStalled.Name);

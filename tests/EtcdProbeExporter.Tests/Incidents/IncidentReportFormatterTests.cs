@@ -27,12 +27,10 @@ public sealed class IncidentReportFormatterTests
             prod: m1 could not write its WAL to disk. Writes through m1 failed for 27 s. The cluster remained
               writable.
               when        2026-03-01 02:59:55 UTC to 2026-03-01 03:00:22 UTC, 27 s
-              cause       m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
-                          advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
-                          Serializable read and status still succeed. Writes fail for clients that use only this
-                          endpoint, but succeed through other endpoints
+              cause       m1:2379 (m1) is not completing writes (write_stalled): raft index stopped at 10; put
+                          and get timed out after 5.00 s; serializable read and status succeed
               also        02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
-                          (m2) at term 12083: its disk is likely stalled
+                          (m2) at term 12083
               also        03:00:02 m1 is already out of the quorum, and the failure of another member will stop
                           all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: m1
                           (disk stalled)
@@ -41,10 +39,8 @@ public sealed class IncidentReportFormatterTests
               ended by    m1:2379 (m1) is healthy again
               runbook     http://exporter:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379
               timeline
-                03:00:02  m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
-                          advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
-                          Serializable read and status still succeed. Writes fail for clients that use only this
-                          endpoint, but succeed through other endpoints
+                03:00:02  m1:2379 (m1) is not completing writes (write_stalled): raft index stopped at 10; put
+                          and get timed out after 5.00 s; serializable read and status succeed
                 03:00:02  m2 is the leader at term 12083 (previous leader: m1)
                 03:00:02  evidence
                 03:00:22  m1:2379 (m1) is healthy again

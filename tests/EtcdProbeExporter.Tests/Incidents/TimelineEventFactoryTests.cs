@@ -41,9 +41,9 @@ public sealed class TimelineEventFactoryTests
     }
 
     [Theory]
-    [InlineData(StallLocation.Unclear, StallLocation.Log, "a WAL write is likely blocked")]
-    [InlineData(StallLocation.Backend, StallLocation.Disk, "no WAL writes and no backend commits")]
-    [InlineData(StallLocation.Backend, StallLocation.Database, "WAL writes but no backend commits")]
+    [InlineData(StallLocation.Unclear, StallLocation.Log, "raft index stopped")]
+    [InlineData(StallLocation.Backend, StallLocation.Disk, "backend blocked; no WAL writes")]
+    [InlineData(StallLocation.Backend, StallLocation.Database, "backend blocked; WAL writes continue")]
     [InlineData(StallLocation.Unclear, StallLocation.Backend, null)]
     [InlineData(StallLocation.Log, StallLocation.Unclear, null)]
     [InlineData(StallLocation.Log, StallLocation.Log, null)]

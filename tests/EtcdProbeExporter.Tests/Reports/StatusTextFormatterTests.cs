@@ -19,16 +19,14 @@ public sealed class StatusTextFormatterTests
             """
             prod: m1 cannot write its WAL to disk. Writes through m1 have failed for at
               least 5 s. The cluster is still writable.
-              first step: Stop member m1 on node m1: its disk is hung. It serves no writes
-              and does not participate in quorum. Stopping it lets clients with other
-              endpoints fail over.
+              first step: Stop member m1 on node m1: writes to its disk are blocked. If a
+              Kubernetes API server uses only this member, also take it out of its load
+              balancer.
               writable, leader m2 (m2:2379) at term 12083, tolerates 0 failures
 
-            CRITICAL  m1:2379 (m1) is not completing writes (write_stalled): its raft index
-                      has stopped advancing, so a WAL write is likely blocked. Put and get
-                      timed out after 5.00 s. Serializable read and status still succeed.
-                      Writes fail for clients that use only this endpoint, but succeed
-                      through other endpoints [EtcdEndpointWriteStalled]
+            CRITICAL  m1:2379 (m1) is not completing writes (write_stalled): raft index
+                      stopped at 10; put and get timed out after 5.00 s; serializable read
+                      and status succeed [EtcdEndpointWriteStalled]
             WARNING   m1 is already out of the quorum, and the failure of another member
                       will stop all writes [EtcdFaultToleranceExhausted]
             WARNING   m1:2379 (m1) is a stale leader at term 12082, and the cluster follows
