@@ -101,7 +101,7 @@ public sealed class CheckTests
             .Select(f => $"{f.GetProperty("level").GetString()}: {f.GetProperty("text").GetString()}").ToList();
         findings[0].Should().StartWith($"critical: {oldLeader.Endpoint} (").And.Contain("is not completing writes (write_stalled)");
         findings.Should().ContainSingle(f => f.Contains("is a stale leader at term", StringComparison.Ordinal)).Which
-            .Should().StartWith($"warning: {oldLeader.Endpoint} (").And.EndWith(": its disk is likely stalled");
+            .Should().StartWith($"warning: {oldLeader.Endpoint} (").And.Contain("and the cluster follows");
     }
 
     [EtcdFact]
