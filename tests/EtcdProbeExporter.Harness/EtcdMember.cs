@@ -25,6 +25,9 @@ internal sealed class EtcdMember(
     /// <summary>The release to use for the next start.</summary>
     public EtcdRelease Release { get; set; } = release;
 
+    /// <summary>Additional arguments for the next start.</summary>
+    public IReadOnlyList<string> ExtraArguments { get; set; } = [];
+
     /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint => string.Create(CultureInfo.InvariantCulture, $"{Host}:{clientPort}");
 
@@ -43,7 +46,7 @@ internal sealed class EtcdMember(
     // etcd 3.4 refuses to start on arm64 unless ETCD_UNSUPPORTED_ARCH is set.
     public void Start(IReadOnlyDictionary<string, string>? environment = null) => _process = RunningProcess.Start(
         Namespace is null ? Release.Etcd : Tools.Find("ip")!,
-        Namespace is null ? arguments : ["netns", "exec", Namespace, Release.Etcd, .. arguments],
+        Namespace is null ? [.. arguments, .. ExtraArguments] : ["netns", "exec", Namespace, Release.Etcd, .. arguments, .. ExtraArguments],
         RuntimeInformation.OSArchitecture == Architecture.Arm64
             ? new Dictionary<string, string>(environment ?? new Dictionary<string, string>()) { ["ETCD_UNSUPPORTED_ARCH"] = "arm64" }
             : environment);

@@ -153,7 +153,7 @@ public sealed class NonMemberEndpointTests
         }
     }
 
-    private static RunningProcess StartGrpcProxy(EtcdCluster etcd, out string endpoint)
+    internal static RunningProcess StartGrpcProxy(EtcdCluster etcd, out string endpoint)
     {
         endpoint = FormatLoopbackAddress(Ports.Next());
         return RunningProcess.Start(
@@ -162,7 +162,7 @@ public sealed class NonMemberEndpointTests
     }
 
     /// <summary>Waits for the server to listen. The exporter starts faster and would otherwise log connection failures.</summary>
-    private static Task WaitUntilListeningAsync(string endpoint) => Condition.EventuallyAsync(
+    internal static Task WaitUntilListeningAsync(string endpoint) => Condition.EventuallyAsync(
         async () =>
         {
             using var client = new TcpClient();

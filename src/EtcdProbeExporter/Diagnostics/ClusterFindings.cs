@@ -124,7 +124,7 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> CheckAvailability(ClusterState state)
     {
         var view = state.View;
-        var (put, get) = (state.Probes.GetLastResult(ProbeOperation.Put), state.Probes.GetLastResult(ProbeOperation.Get));
+        var (put, get) = (state.Probes.GetClusterFailure(ProbeOperation.Put), state.Probes.GetClusterFailure(ProbeOperation.Get));
         if (view.FailureTolerance < 0)
         {
             yield return CreateFault(ClusterCauses.QuorumLost, "quorum lost", QuorumMessages.DescribeQuorumLoss(state));

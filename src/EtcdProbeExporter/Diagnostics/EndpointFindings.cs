@@ -26,6 +26,7 @@ internal static class EndpointFindings
     [
         .. CheckKind(endpoint, state),
         .. CheckState(endpoint, state),
+        .. RestartFinding.Evaluate(endpoint, state),
         .. CheckHash(endpoint, state),
         .. CheckWriteLatency(endpoint, state),
         .. CheckLargeValues(endpoint, state),
@@ -106,6 +107,8 @@ internal static class EndpointFindings
             _ when cause == EndpointCauses.WritesTimeOutOnPeerNetwork || cause == EndpointCauses.Rejoining => description,
             _ when cause == EndpointCauses.SlowPeerNetwork && StallMessages.DescribeSlowEndpoint(endpoint, state) is var slow =>
                 (slow.Summary, $"{slow.Evidence}; no member has slow fsyncs"),
+            _ when cause == EndpointCauses.ProxyPartlySlow =>
+                (description.Item1, StallMessages.DescribeSlowEndpoint(endpoint, state).Evidence),
             _ when endpoint.Traits.HasStallLocation => StallMessages.DescribeWriteStall(endpoint, state),
             EndpointState.Slow => StallMessages.DescribeSlowEndpoint(endpoint, state),
             EndpointState.ReadStalled => StallMessages.DescribeReadStall(endpoint, state),

@@ -31,6 +31,12 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// <summary>The value of <c>etcd_server_quota_backend_bytes</c>, or null if the metric is absent or the quota is disabled.</summary>
     public long? QuotaBytes { get; init; }
 
+    /// <summary>The value of <c>etcd_server_has_leader</c>, or null if the metric is absent.</summary>
+    public bool? HasLeader { get; init; }
+
+    /// <summary>The value of <c>process_start_time_seconds</c>, or null if the metric is absent.</summary>
+    public double? StartTimeSeconds { get; init; }
+
     /// <summary>The value of <c>etcd_network_peer_sent_bytes_total</c> for each peer.</summary>
     public IReadOnlyList<double> SentToPeers { get; init; } = [];
 
@@ -72,6 +78,8 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     internal sealed class Builder
     {
         private bool? _defragmenting;
+        private bool? _hasLeader;
+        private double? _startTime;
         private double? _walFsyncs;
         private double _committed;
         private double _slowReads;
@@ -84,6 +92,8 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
         public void AddLine(ReadOnlySpan<byte> line)
         {
             _defragmenting = ParseValue(line, "etcd_disk_defrag_inflight "u8) is { } inFlight ? inFlight > 0 : _defragmenting;
+            _hasLeader = ParseValue(line, "etcd_server_has_leader "u8) is { } hasLeader ? hasLeader > 0 : _hasLeader;
+            _startTime = ParseValue(line, "process_start_time_seconds "u8) is { } start && double.IsFinite(start) ? start : _startTime;
             _committed = ParseValue(line, "etcd_server_proposals_committed_total "u8) ?? _committed;
             _walFsyncs = ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_count "u8) ?? _walFsyncs;
             _slowReads = ParseValue(line, "etcd_server_slow_read_indexes_total "u8) ?? _slowReads;
@@ -110,6 +120,8 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
                 ? new MemberMetricsSample(requestedAt, _defragmenting, fsyncs)
                 {
                     CommittedProposals = _committed,
+                    HasLeader = _hasLeader,
+                    StartTimeSeconds = _startTime,
                     SlowReads = _slowReads,
                     SlowDiskOperations = fsyncs + _backendCommits - _fastDiskOperations,
                     QuotaBytes = _quota > 0 ? (long)_quota : null,

@@ -11,7 +11,7 @@ internal static class MetricLineReader
 
     private const int MaxErrorLength = 200;
 
-    private static readonly TimeSpan FetchTimeout = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan FetchTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// Fetches the metrics of the member behind an endpoint. Returns the sample, or an error message if the fetch failed.

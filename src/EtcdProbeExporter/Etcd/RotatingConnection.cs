@@ -36,6 +36,7 @@ internal sealed partial class RotatingConnection : IDisposable
     private EndpointConnection _current;
     private Instant _nextCheckAt; // The next time to check the connection's age and credentials.
     private string? _loggedError;
+    private int _reconnectCount;
     private volatile CertificateValidity? _serverCertificate;
     private (Instant At, bool IsAccepted)? _latestAttempt;
 
@@ -71,6 +72,9 @@ internal sealed partial class RotatingConnection : IDisposable
             }
         }
     }
+
+    /// <summary>The number of connection attempts that followed a lost or failed connection. Rotation does not count.</summary>
+    public int ReconnectCount => Volatile.Read(ref _reconnectCount);
 
     /// <summary>The current connection, for inspection only. Call <see cref="Acquire"/> to make calls.</summary>
     public EndpointConnection Current => Volatile.Read(ref _current);
@@ -275,7 +279,21 @@ internal sealed partial class RotatingConnection : IDisposable
         }
     }
 
-    private EndpointConnection CreateConnection() => new(_address, _cluster, OnConnectAttempt);
+    private EndpointConnection CreateConnection()
+    {
+        var attempts = 0;
+        EndpointConnection? connection = null;
+        connection = new EndpointConnection(_address, _cluster, attempt =>
+        {
+            if (Interlocked.Increment(ref attempts) > 1 && connection == Current)
+            {
+                Interlocked.Increment(ref _reconnectCount);
+            }
+
+            OnConnectAttempt(attempt);
+        });
+        return connection;
+    }
 
     private void OnConnectAttempt(ConnectAttempt attempt)
     {

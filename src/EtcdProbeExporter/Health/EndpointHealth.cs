@@ -62,6 +62,9 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     /// <summary>The recent periods in which the endpoint was failing.</summary>
     public OutageHistory Outages { get; init; } = OutageHistory.None;
 
+    /// <summary>The recent exits of the member's process.</summary>
+    public RestartHistory Restarts { get; init; } = RestartHistory.None;
+
     /// <summary>Whether the member hangs and another Status response would help to locate the stall.</summary>
     public bool NeedsStatusRefresh { get; init; }
 

@@ -83,12 +83,20 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
         Instant now)
     {
         var results = EndpointEvidence.Create(endpoint, mainClusterId);
-        var stall = StallAssessment.Evaluate(previous, endpoint, results, progress, members, gracePeriod, now);
-        var canEnterSlow = stall.Hang is null && !HasEnteredSlowRecently(previous, now);
+
+        // Each request through a proxy reaches a different member, so its timeouts are not a stall while other requests succeed.
+        var isServingProxy = endpoint.HasWorkingBackend && !results.PutOrGetFailedWith(FailureReason.TooManyRequests);
+        var stall = isServingProxy ? default : StallAssessment.Evaluate(previous, endpoint, results, progress, members, gracePeriod, now);
+        var canEnterSlow = isServingProxy || (stall.Hang is null && !HasEnteredSlowRecently(previous, now));
         var ticks = TickAssessment.Evaluate(previous, endpoint, progress, canEnterSlow, now);
 
         var evidence = CombineEvidence(results, stall, ticks);
         var classifiedState = EndpointStateClassifier.Classify(evidence);
+        if (isServingProxy && classifiedState is EndpointState.Unresponsive or EndpointState.ReadStalled)
+        {
+            classifiedState = EndpointState.Slow;
+        }
+
         var looksStalled = EndpointStateTraits.Get(classifiedState).HasStallLocation;
         var state = looksStalled && stall.IsInGracePeriod
             ? GetStateDuringGracePeriod(previous, classifiedState, evidence)
@@ -161,10 +169,11 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
     private static bool KeepsMissedTicks(EndpointState state, StallAssessment stall) =>
         EndpointStateTraits.Get(state).IsUsable || state == EndpointState.ReadStalled || stall.Location == StallLocation.Unclear;
 
-    /// <summary>Adds the previous state, the time at which the current state was entered, and the outage history.</summary>
+    /// <summary>Adds the previous state, the time at which the current state was entered, and the outage and restart history.</summary>
     private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset nowUtc, Instant now)
     {
         var outages = (previous?.Outages ?? OutageHistory.None).Update(health.State, now);
+        var restarts = (previous?.Restarts ?? RestartHistory.None).Update(health.State, health.Probes, now);
         if (previous is null || previous.State != health.State)
         {
             return health with
@@ -174,6 +183,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
                 EnteredAt = now,
                 StateDuration = TimeSpan.Zero,
                 Outages = outages,
+                Restarts = restarts,
             };
         }
 
@@ -184,6 +194,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
             EnteredAt = previous.EnteredAt,
             StateDuration = now - previous.EnteredAt,
             Outages = outages,
+            Restarts = restarts,
         };
     }
 

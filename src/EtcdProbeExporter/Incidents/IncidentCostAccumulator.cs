@@ -92,7 +92,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
             .Where(o => o.Operation == ProbeOperation.Put).ToList();
         var acknowledged = puts.Select(o => o.LastSuccessAtUtc).OfType<DateTimeOffset>().Where(at => at <= state.TakenAt).ToList();
         var (latest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
-        var put = probes.GetLastResult(ProbeOperation.Put);
+        var put = probes.GetClusterFailure(ProbeOperation.Put);
         var isFailing = !writable || (put is { Succeeded: false } failed && probes.GetEndTimeUtc(failed) > latest);
         if (LastAcknowledgedAt is { } last)
         {

@@ -121,6 +121,11 @@ internal static class IncidentHeadline
                 : [DescribeEndpointOutage(worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
         }
 
+        if (worst is null && cause == EndpointCauses.ProxyPartlySlow && cost.WritesFailed > 0)
+        {
+            return [isOngoing ? "Some writes fail, and others succeed" : "Some writes failed, and others succeeded"];
+        }
+
         return worst is null ? [isOngoing ? "Writes still succeed" : "Writes continued to succeed"]
             : [DescribeEndpointOutage(worst, isWorstFailing, lasting), isOngoing
                 ? "The cluster is still writable" : "The cluster remained writable"];

@@ -41,6 +41,7 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly ClusterStateLogger _stateLogger;
     private readonly StorageSampler _storageSampler;
     private readonly PeerTrafficSampler _peerSampler;
+    private readonly ProcessSampler _processSampler;
     private readonly FsyncSampler _fsyncSampler;
     private readonly HashProbe _hashProbe;
     private readonly BackupProbe _backupProbe;
@@ -72,6 +73,7 @@ internal sealed class ClusterMonitor : IDisposable
         _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
         _storageSampler = new StorageSampler(cluster);
         _peerSampler = new PeerTrafficSampler(cluster);
+        _processSampler = new ProcessSampler(cluster);
         _fsyncSampler = new FsyncSampler(cluster);
         _hashProbe = new HashProbe(cluster, _prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
         _backupProbe = new BackupProbe(cluster, FileGlob.Find);
@@ -124,6 +126,10 @@ internal sealed class ClusterMonitor : IDisposable
             Task.WhenAll(discovered.Select(endpoint => _prober.CheckEndpointAsync(endpoint, onEndpointCompleted, cancellationToken))),
             cancellationToken);
         await backupTask;
+        var state = Evaluate();
+        await Task.WhenAll(_processSampler.GetDueEndpoints(state).Where(e => e.State == EndpointState.Unresponsive).Select(e =>
+            CreateSamplingBoundary(e.Probes)
+                .RunAsync(token => _processSampler.SampleAsync(e.Probes, state.View, token), cancellationToken)));
         Evaluate();
         for (var recheck = 0; recheck < MaxRechecks && _evaluator.NeedsStatusRefresh; recheck++)
         {
@@ -196,6 +202,11 @@ internal sealed class ClusterMonitor : IDisposable
             _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _storageSampler.SampleAsync(endpoint, token));
         }
 
+        foreach (var probes in _processSampler.GetDueEndpoints(state).Select(e => e.Probes))
+        {
+            _loops.AddOnce(CreateSamplingBoundary(probes), token => _processSampler.SampleAsync(probes, state.View, token));
+        }
+
         if (_peerSampler.GetDueMember(state) is { } peerSource)
         {
             _loops.AddOnce(
@@ -263,7 +274,8 @@ internal sealed class ClusterMonitor : IDisposable
 
     private ClusterState CreateState()
     {
-        var state = _evaluator.Evaluate(_storageSampler.AttachSamples(_prober.GetSnapshot()), _time.Now()) with
+        var snapshot = _processSampler.AttachSamples(_storageSampler.AttachSamples(_prober.GetSnapshot()));
+        var state = _evaluator.Evaluate(snapshot, _time.Now()) with
         {
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
             CredentialErrors = _cluster.Credentials.Errors,

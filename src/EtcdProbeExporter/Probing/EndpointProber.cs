@@ -161,6 +161,7 @@ internal sealed class EndpointProber : IDisposable
             ClientCertificate = Endpoint.Connection.Current.ClientCertificate,
             ServerCertificate = Endpoint.Connection.ServerCertificate,
             AcceptsConnections = Endpoint.Connection.AcceptsConnections,
+            ReconnectCount = Endpoint.Connection.ReconnectCount,
             HasLateResponses = HasLateResponses(),
 
             Lease = representsMember ? optional.Lease : null,

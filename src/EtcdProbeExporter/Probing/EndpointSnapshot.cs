@@ -71,6 +71,15 @@ internal sealed record EndpointSnapshot
     /// <summary>Storage samples from the member's own metrics, or null unless the member is stalled or has lost its leader.</summary>
     public StorageSamples? Storage { get; init; }
 
+    /// <summary>What the member's other ports show about its process, or null if they have not been sampled.</summary>
+    public ProcessSample? Process { get; init; }
+
+    /// <inheritdoc cref="RotatingConnection.ReconnectCount"/>
+    public int ReconnectCount { get; init; }
+
+    /// <summary>Whether the endpoint is a gRPC proxy that still completes some requests that need a quorum.</summary>
+    public bool HasWorkingBackend { get; init; }
+
     /// <summary>The server certificate of the latest connection, or null without TLS or before the first connection.</summary>
     public CertificateValidity? ServerCertificate { get; init; }
 

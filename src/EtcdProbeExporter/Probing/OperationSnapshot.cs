@@ -17,6 +17,12 @@ internal sealed record OperationSnapshot(
     /// </summary>
     public Instant? LastSuccessAt { get; init; }
 
+    /// <summary>
+    /// The number of attempts that have timed out since the latest success. Null if none has succeeded, or if one has since failed for
+    /// another reason.
+    /// </summary>
+    public int? TimeoutsSinceSuccess { get; init; }
+
     /// <summary>Whether at least one tick has completed, successfully or not, or was deliberately skipped.</summary>
     public bool IsFirstTickComplete { get => field || Last is not null; init; }
 

@@ -33,6 +33,7 @@ internal sealed class OperationState(
     private bool _isFirstTickComplete;
     private DateTimeOffset? _lastSuccessAtUtc;
     private Instant? _lastSuccessAt;
+    private int? _timeoutsSinceSuccess;
 
     public ProbeOperation Operation => operation;
 
@@ -190,6 +191,7 @@ internal sealed class OperationState(
                 IsFirstTickComplete = _isFirstTickComplete,
                 IsOverdue = _isOverdue,
                 LastSuccessAt = _lastSuccessAt,
+                TimeoutsSinceSuccess = _timeoutsSinceSuccess,
                 RecentTicks = _recentTicks,
             };
         }
@@ -205,6 +207,7 @@ internal sealed class OperationState(
             var changed = _lastFailure != result.Failure;
             _last = result;
             _lastFailure = result.Failure;
+            _timeoutsSinceSuccess = result.Succeeded ? 0 : result.Failure == FailureReason.Timeout ? _timeoutsSinceSuccess + 1 : null;
             Confirm();
 
             // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.

@@ -48,6 +48,9 @@ EtcdDiskStalled:
 EtcdEndpointDown:
   frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
   silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
+  not_joined: "Check the other members, and start any that is not running. If they are running, read the log output of member {member} on node {node} for peer errors. Do not restart it: it serves clients once it has joined."
+  not_serving: "Cause not determined. Read the log output of member {member} on node {node}; it may still be catching up. Do not restart it."
+  restarting: "Cause not determined. Read the log output of member {member} on node {node} to find out why it exits, and look up its last lines in the runbook MemberWillNotStart."
   cannot_join: "Repair the peer network (port 2380) between node {node} and the other members. Member {member} is running, but serves no clients until it has caught up."
   down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
   down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its disk stalled before it went down."
@@ -136,7 +139,7 @@ EtcdProbeInternalError:
   otherwise: "Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
 EtcdProbeSlowWrites:
   slow_no_more: "Wait. Writes through {endpoint} are completing in time again."
-  part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the slow one."
+  part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
   slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
   slow_with_leader: "Cause not determined. Check the leader first: it is also slow, and writes through every member wait for it."

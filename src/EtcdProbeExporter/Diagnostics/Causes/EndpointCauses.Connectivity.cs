@@ -147,12 +147,14 @@ internal static partial class EndpointCauses
 
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
     {
-        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything.",
+        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything, "
+            + "or its metrics or peer port has also stopped responding.",
         PresentTense = "is unresponsive (its process is likely paused or hung)",
         PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, cluster) =>
-            endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false } && cluster.PeerTraffic?.IsAlive(endpoint) == false,
+            endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false, Process: not { IsRunning: true } }
+            && (cluster.PeerTraffic?.IsAlive(endpoint) == false || endpoint.Probes.Process is { HasStoppedResponding: true }),
     };
 
     public static readonly Cause LargePacketsLost =

@@ -32,8 +32,8 @@ internal static partial class EndpointCauses
 
     public static readonly Cause ProxyPartlySlow = new("part_slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
     {
-        PresentTense = "is slow, or a member behind it is slow",
-        PastTense = "was slow, or a member behind it was slow",
+        PresentTense = "fails or delays some requests",
+        PastTense = "failed or delayed some requests",
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),

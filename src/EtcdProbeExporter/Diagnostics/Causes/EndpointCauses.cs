@@ -34,6 +34,7 @@ internal static partial class EndpointCauses
             Removed,
             WrongScheme, // Precedes NoBackend, which also matches a connection that is closed without a response.
             NoBackend,
+            RestartingRepeatedly,
             DownAfterDiskStall,
             DownWithFullDisk,
             Down,
@@ -41,6 +42,8 @@ internal static partial class EndpointCauses
             Unreachable,
 
             // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
+            NotJoined,
+            RunningNotServing,
             CannotJoin, // Precedes UnresponsiveNetworkPath, because a member that is trying to join can have peer traffic.
             UnresponsiveNetworkPath,
             ProcessHung,

@@ -12,11 +12,13 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
 {
     private static readonly TimeSpan MaxInterval = TimeSpan.FromHours(1);
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinExpiredInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan UnknownMemberRetryInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxHandshakeTimeout = TimeSpan.FromSeconds(2);
 
     private volatile CertificateValidity? _certificate; // Null if none has been fetched or peers do not verify certificates.
+    private ClusterMember? _self; // Kept while the member is down, because it cannot rejoin with an expired certificate.
 
     public void AddLoops(LoopGroup loops) =>
         loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "peer port check"), CheckAsync);
@@ -26,8 +28,8 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
     /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        if (endpoint.Kind != EndpointKind.Member
-            || endpoint.Member.MemberList.Members?.FirstOrDefault(m => m.Id == endpoint.Member.LastId) is not { } self)
+        _self = endpoint.Member.MemberList.Members is { } members ? members.FirstOrDefault(m => m.Id == endpoint.Member.LastId) : _self;
+        if (endpoint.Kind != EndpointKind.Member || _self is not { } self)
         {
             return UnknownMemberRetryInterval;
         }
@@ -40,7 +42,8 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
 
         if (await FetchCertificateAsync(address, endpoint.Cluster, cancellationToken) is not { } certificate)
         {
-            return _certificate is null ? MinInterval : RetryInterval; // The expiry of the known certificate still applies.
+            // The expiry of the known certificate still applies.
+            return _certificate is { } known ? GetNextCheckDelay(known).AtMost(RetryInterval) : MinInterval;
         }
 
         // etcd reuses its generated certificates after they expire and never verifies them, so their dates are irrelevant (etcd
@@ -52,16 +55,23 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
         }
 
         _certificate = certificate;
-        return GetNextCheckDelay(certificate.NotAfter - endpoint.Cluster.Time.GetUtcNow());
+        return GetNextCheckDelay(certificate);
     }
 
     /// <summary>
     /// Returns the delay until the next check. A certificate that is valid for only an hour is renewed within minutes, and its replacement
-    /// must be seen before the old expiry triggers an alert.
+    /// must be seen before the old expiry triggers an alert. An expired certificate is checked at the probe interval, because an operator
+    /// is waiting to see the renewal.
     /// </summary>
-    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry) => (timeToExpiry / 10).AtLeast(MinInterval).AtMost(MaxInterval);
+    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry, TimeSpan probeInterval) => (timeToExpiry / 10)
+        .AtLeast(MinInterval).AtMost(MaxInterval).AtMost(timeToExpiry.AtLeast(probeInterval).AtLeast(MinExpiredInterval));
 
-    private static Uri? FindHttpsUrl(IEnumerable<string> urls) => urls
+    private TimeSpan GetNextCheckDelay(CertificateValidity certificate) =>
+        GetNextCheckDelay(certificate.ChainNotAfter - endpoint.Cluster.Time.GetUtcNow(), endpoint.Cluster.Probe.Interval);
+
+    public static TimeSpan GetHandshakeTimeout(ClusterContext cluster) => cluster.Probe.Timeout.AtMost(MaxHandshakeTimeout);
+
+    public static Uri? FindHttpsUrl(IEnumerable<string> urls) => urls
         .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address : null)
         .FirstOrDefault(address => address?.Scheme == Uri.UriSchemeHttps);
 
@@ -70,7 +80,7 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
         Uri address, ClusterContext cluster, CancellationToken cancellationToken)
     {
         CertificateValidity? certificate = null;
-        var timeout = cluster.Probe.Timeout.AtMost(MaxHandshakeTimeout);
+        var timeout = GetHandshakeTimeout(cluster);
         var dialer = new Dialer(address, cluster.Credentials.Tls, timeout, cluster.Time, attempt => certificate = attempt.Certificate)
         {
             Resolver = cluster.Resolver,

@@ -1,0 +1,46 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Causes for a member that has been started but does not serve clients, or does not stay up.
+internal static partial class EndpointCauses
+{
+    // The peer port shows only that the process runs. Without the member's metrics, the other members must show that it has not joined.
+    public static readonly Cause NotJoined = new("not_joined", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        RequiredEvidence = "The member's metrics or peer port responds, its client port does not, and it follows no leader.",
+        PresentTense = "is running but has not joined the cluster",
+        PastTense = "was running but had not joined the cluster",
+        ShortText = "running, not joined",
+        State = EndpointState.Unresponsive,
+        Condition = static (endpoint, cluster) => IsRunningWithoutServing(endpoint) && (endpoint.Probes.Process!.HasLeader is { } hasLeader
+            ? !hasLeader
+            : !cluster.View.HasEffectiveLeader || cluster.PeerTraffic?.IsAlive(endpoint) == false),
+    };
+
+    // The member may be catching up, or something in front of its client port may be holding the connections.
+    public static readonly Cause RunningNotServing = new("not_serving", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "is running but does not respond on its client port",
+        PastTense = "was running but did not respond on its client port",
+        ShortText = "running, not serving",
+        State = EndpointState.Unresponsive,
+        Condition = static (endpoint, _) => IsRunningWithoutServing(endpoint),
+    };
+
+    public static readonly Cause RestartingRepeatedly = new("restarting", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "has gone down repeatedly",
+        PastTense = "went down repeatedly",
+        ShortText = "down repeatedly",
+        State = EndpointState.Unreachable,
+        Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
+            && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
+    };
+
+    /// <summary>Whether another port of the member responds, and nothing shows a network problem on the client port.</summary>
+    private static bool IsRunningWithoutServing(EndpointHealth endpoint) =>
+        endpoint.Probes is { Process.IsRunning: true, AcceptsConnections: not false, HasLateResponses: false };
+}

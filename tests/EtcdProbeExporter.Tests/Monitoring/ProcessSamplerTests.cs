@@ -1,0 +1,111 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Reports;
+using EtcdProbeExporter.Tests.Web;
+using Microsoft.AspNetCore.Http;
+
+namespace EtcdProbeExporter.Tests.Monitoring;
+
+public sealed class ProcessSamplerTests
+{
+    private readonly ManualTimeProvider _time = new();
+    private volatile string? _hasLeader = "1"; // Null makes the metrics request time out.
+    private int _requests;
+
+    [Theory]
+    [InlineData("0", true, "not_joined")]
+    [InlineData("1", true, "not_serving")]
+    [InlineData("1", false, "silent")]
+    [InlineData(null, true, "silent")]
+    public async Task Metrics_of_an_unresponsive_member_select_the_cause(string? hasLeader, bool acceptsConnections, string cause)
+    {
+        await using var server = await TestServer.StartAsync(RespondAsync);
+        var (sampler, endpoint) = CreateSampler(server);
+        _hasLeader = hasLeader;
+
+        var sampled = await SampleAsync(sampler, endpoint with { AcceptsConnections = acceptsConnections }, EndpointState.Unresponsive);
+
+        EndpointCauses.Find(new(sampled, EndpointState.Unresponsive), TestClusters.Healthy())!.Name.Should().Be(cause);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public async Task Listener_that_stops_responding_shows_a_hung_process_unless_it_was_restarted(int reconnects, bool isHung)
+    {
+        await using var server = await TestServer.StartAsync(RespondAsync);
+        var (sampler, endpoint) = CreateSampler(server);
+        await SampleAsync(sampler, endpoint, EndpointState.Healthy);
+        _hasLeader = null;
+
+        var sampled = await SampleAsync(sampler, endpoint with { ReconnectCount = reconnects }, EndpointState.Unresponsive);
+
+        sampled.Process.Should().Be(new ProcessSample { HasStoppedResponding = isHung });
+    }
+
+    [Fact]
+    public async Task Healthy_member_is_sampled_once_per_connection()
+    {
+        await using var server = await TestServer.StartAsync(RespondAsync);
+        var (sampler, endpoint) = CreateSampler(server);
+
+        foreach (var reconnects in new[] { 0, 0, 1, 1 })
+        {
+            var sampled = await SampleAsync(sampler, endpoint with { ReconnectCount = reconnects }, EndpointState.Healthy);
+            sampled.Process.Should().Be(new ProcessSample { StartTimeSeconds = 1798279651.39 });
+            _time.Advance(TimeSpan.FromMinutes(1));
+        }
+
+        _requests.Should().Be(2);
+    }
+
+    [Theory]
+    [InlineData("https://m1:2380", "https://m1:2380/")]
+    [InlineData("http://m1:2380", null)]
+    [InlineData("https://localhost:2380", null)]
+    public void Only_the_members_own_TLS_peer_port_is_contacted(string advertised, string? contacted)
+    {
+        var state = TestClusters.Healthy();
+        var view = state.View with { MemberList = [new ClusterMember(1, "m1", [], false) { PeerUrls = [advertised] }] };
+
+        (ProcessSampler.FindPeerUrl(state.Endpoints[0].Probes, view)?.ToString()).Should().Be(contacted);
+    }
+
+    private static async Task<EndpointSnapshot> SampleAsync(ProcessSampler sampler, EndpointSnapshot endpoint, EndpointState state)
+    {
+        var cluster = TestClusters.CreateState([endpoint], stateOverrides: (1, state, null));
+        foreach (var due in sampler.GetDueEndpoints(cluster))
+        {
+            await sampler.SampleAsync(due.Probes, cluster.View, CancellationToken.None);
+        }
+
+        return sampler.AttachSamples(cluster.Probes).Endpoints[0];
+    }
+
+    private Task RespondAsync(HttpContext context)
+    {
+        Interlocked.Increment(ref _requests);
+        if (_hasLeader is not { } hasLeader)
+        {
+            _time.Advance(MetricLineReader.FetchTimeout);
+            return Task.CompletedTask;
+        }
+
+        return context.Response.WriteAsync(
+            $"etcd_disk_wal_fsync_duration_seconds_count 7\netcd_server_has_leader {hasLeader}\n"
+            + "process_start_time_seconds 1.79827965139e+09\n");
+    }
+
+    private (ProcessSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer server)
+    {
+        var endpoint = TestClusters.CreateEndpoint(1, null);
+        endpoint = endpoint with { Kind = EndpointKind.Member, Address = endpoint.Address with { MetricsUrl = server.Address } };
+        var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint.Address] };
+        return (new ProcessSampler(TestDependencies.CreateClusterContext(cluster, _time)), endpoint);
+    }
+}
