@@ -40,6 +40,15 @@ install_packages() {
   [ $failed = 0 ] || { cat "${TMPDIR:-/tmp}/etcd-probe-install.log" >&2; die "could not install ${missing[*]}"; }
 }
 
+# The conda environment that eng/install-test-tools.sh creates for the tests that need a Kubernetes API server.
+kubernetes=$root/artifacts/kubernetes
+has_kubernetes() {
+  local binary
+  for binary in kube-apiserver kube-controller-manager kubeadm kubectl helm; do
+    [ -x "$kubernetes/bin/$binary" ] || return 1
+  done
+}
+
 require_dotnet() {
   command -v dotnet >/dev/null || die "the .NET SDK is not on PATH: see https://dotnet.microsoft.com/download"
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1

@@ -2,7 +2,8 @@
 # Installs the test dependencies (Debian packages), builds, and runs the unit tests and the quick integration tests on etcd 3.5.
 # This takes about five minutes. The last line of output is 'N passed, N failed[, N skipped]'.
 #   ./eng/test.sh --all             also run the analyzers, all randomized cases, all integration tests (against the native binary)
-#                                   and two minutes of fault injection; CI=true has the same effect
+#                                   and two minutes of fault injection; CI=true has the same effect. The tests that need a
+#                                   Kubernetes API server run only if micromamba is available to install it.
 #   ./eng/test.sh ... RELEASE...    repeat the integration tests on each listed etcd release (see docs/testing.md);
 #                                   RELEASE:faults runs only the tests that inject a fault and check every endpoint's state
 set -euo pipefail
@@ -145,6 +146,8 @@ if [ -z "$all" ]; then
   log_step "not run: analyzers, native binary, 90% of randomized cases, 80% of misbehaving-peer cases, fault injection, and $(grep -c . <<<"$not_run") integration tests in:"
   sed -E 's/^ *EtcdProbeExporter\.IntegrationTests\.(\w+)\..*/\1/' <<<"$not_run" | sort -u | paste -sd ' ' | fold -s -w 120 | sed 's/^/  /'
   log_step "run everything with './eng/test.sh --all', or one class with 'dotnet test tests/EtcdProbeExporter.IntegrationTests --filter NAME'"
+elif ! has_kubernetes; then
+  log_step "skipped: the tests that need a Kubernetes API server, because it could not be installed (it requires micromamba)"
 fi
 # Repeat the failures at the end of the output, where readers look first.
 [ $failed = 0 ] || log_step "failed"
