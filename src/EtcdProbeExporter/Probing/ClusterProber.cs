@@ -38,14 +38,15 @@ internal sealed class ClusterProber : IDisposable
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
         _cluster = cluster;
-        _observer = observers;
+        Backoff = new WriteBackoff(cluster.Time);
+        _observer = Backoff.OnProbeEvent + observers;
         _time = cluster.Time;
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
-        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
+        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints) { Backoff = Backoff };
         foreach (var address in cluster.Configuration.Endpoints)
         {
             StartEndpoint(address, EndpointSource.Configured);
@@ -58,6 +59,8 @@ internal sealed class ClusterProber : IDisposable
             RefreshCredentialsAsync,
             CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }
+
+    public WriteBackoff Backoff { get; }
 
     /// <summary>The endpoints that are currently probed.</summary>
     public IEnumerable<EndpointContext> Endpoints => _endpoints.Select(e => e.Endpoint);
@@ -178,7 +181,10 @@ internal sealed class ClusterProber : IDisposable
     {
         _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
         _cluster.Identity.Add(address.Label);
-        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
+        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source)
+        {
+            Backoff = Backoff,
+        };
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpoints = [.. _endpoints, prober];

@@ -13,7 +13,8 @@ internal sealed record OperationSnapshot(
 {
     /// <summary>
     /// When the latest success ended, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>, so that its age excludes exporter
-    /// pauses. The wall-clock time is for display only, because the system time can change.
+    /// pauses. The wall-clock time is for display only, because the system time can change. A put that <see cref="WriteBackoff"/> skips
+    /// also advances this time.
     /// </summary>
     public Instant? LastSuccessAt { get; init; }
 

@@ -49,6 +49,9 @@ internal enum SkipReason
     /// exporter rather than in etcd, so neither the latency nor a timeout is reliable.
     /// </summary>
     Paused,
+
+    /// <summary>Writes are persistently slow, so puts are sent less often. See <see cref="WriteBackoff"/>.</summary>
+    SlowWrites,
 }
 
 /// <summary>

@@ -26,7 +26,8 @@ public sealed class EnumLabelsTests
     public void Operation_labels_are_stable() => JoinLabels<ProbeOperation>().Should().Be("put get get_local status watch lease");
 
     [Fact]
-    public void Skip_reason_labels_are_stable() => JoinLabels<SkipReason>().Should().Be("in_flight quota_guard alarm paused");
+    public void Skip_reason_labels_are_stable() =>
+        JoinLabels<SkipReason>().Should().Be("in_flight quota_guard alarm paused slow_writes");
 
     [Fact]
     public void Endpoint_kind_labels_are_stable() => JoinLabels<EndpointKind>().Should().Be("member gateway proxy compatible");
