@@ -41,7 +41,8 @@ internal static class DiskSpaceFinding
 
     /// <summary>Attributes a member that is down on the exporter's own node to that node's full disk. Starting it would fail.</summary>
     public static Finding Explain(Finding finding, ClusterState state, IEnumerable<Finding> exporterFindings) =>
-        finding.Cause == EndpointCauses.Down && state.FindEndpoint(finding.Endpoint) is { Probes.Address.IsLoopback: true }
+        finding is { IsFault: true, Cause: { } cause } && EndpointCauses.IsUnexplainedExit(cause)
+            && state.FindEndpoint(finding.Endpoint) is { Probes.Address.IsLoopback: true }
             && exporterFindings.Any(other => other.Cause == LatentCauses.DiskFull)
             ? finding.WithCause(EndpointCauses.DownWithFullDisk, state)
             : finding;

@@ -56,7 +56,7 @@ internal sealed record DisruptionMemory(TimeSpan Interval, TimeSpan Timeout)
             return finding;
         }
 
-        if (cause == EndpointCauses.Down || cause == EndpointCauses.Unreachable)
+        if (finding.IsFault && (EndpointCauses.IsUnexplainedExit(cause) || cause == EndpointCauses.Unreachable))
         {
             return finding.WithCause(EndpointCauses.DownAfterDiskStall, state);
         }

@@ -48,10 +48,9 @@ EtcdDiskStalled:
 EtcdEndpointDown:
   frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
   silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
-  not_joined: "Check the other members, and start any that is not running. If they are running, read the log output of member {member} on node {node} for peer errors. Do not restart it: it serves clients once it has joined."
-  not_serving: "Cause not determined. Read the log output of member {member} on node {node}; it may still be catching up. Do not restart it."
+  not_joined: "Check that the other members are running, and start any that is not. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart. Do not restart it."
+  not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
   restarting: "Cause not determined. Read the log output of member {member} on node {node} to find out why it exits, and look up its last lines in the runbook MemberWillNotStart."
-  cannot_join: "Repair the peer network (port 2380) between node {node} and the other members. Member {member} is running, but serves no clients until it has caught up."
   down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
   down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its disk stalled before it went down."
   cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."

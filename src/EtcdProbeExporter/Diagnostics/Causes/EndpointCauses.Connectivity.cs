@@ -79,10 +79,14 @@ internal static partial class EndpointCauses
             PastTense = "was unreachable for clients",
             ShortText = "unreachable for clients",
             State = EndpointState.Unreachable,
-            Condition = IsAliveForPeers,
+            Condition = static (endpoint, cluster) => !IsRefusing(endpoint) && IsAliveForPeers(endpoint, cluster),
         };
 
-    public static readonly Cause UnresponsiveNetworkPath = PartitionedFromClients with { State = EndpointState.Unresponsive };
+    public static readonly Cause UnresponsiveNetworkPath = PartitionedFromClients with
+    {
+        State = EndpointState.Unresponsive,
+        Condition = static (endpoint, cluster) => !MayBeStarting(endpoint) && IsAliveForPeers(endpoint, cluster),
+    };
 
     public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
     {
@@ -154,7 +158,8 @@ internal static partial class EndpointCauses
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, cluster) =>
             endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false, Process: not { IsRunning: true } }
-            && (cluster.PeerTraffic?.IsAlive(endpoint) == false || endpoint.Probes.Process is { HasStoppedResponding: true }),
+            && ((!MayBeStarting(endpoint) && cluster.PeerTraffic?.IsAlive(endpoint) == false)
+                    || endpoint.Probes.Process is { HasStoppedResponding: true }),
     };
 
     public static readonly Cause LargePacketsLost =

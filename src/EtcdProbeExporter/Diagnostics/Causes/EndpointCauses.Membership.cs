@@ -34,20 +34,6 @@ internal static partial class EndpointCauses
             State = EndpointState.Foreign,
         };
 
-    // A member serves no clients until it has caught up with its peers (etcd server/embed/serve.go waits for ReadyNotify).
-    public static readonly Cause CannotJoin =
-        new("cannot_join", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
-        {
-            PresentTense = "is running but cannot join the cluster",
-            PastTense = "was running but could not join the cluster",
-            ShortText = "cannot join",
-            State = EndpointState.Unresponsive,
-            Condition = static (endpoint, cluster) => endpoint.PreviousState == EndpointState.Unreachable
-                && endpoint.Probes.AcceptsConnections == true
-                // Either result counts: peers get no traffic from a partitioned member.
-                && cluster.PeerTraffic?.IsAlive(endpoint) is not null,
-        };
-
     public static readonly Cause Rejoining = new("rejoins", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
         RequiredEvidence = "The member regained its leader, or its disk recovered, less than 30s ago.",

@@ -30,6 +30,16 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, _) => IsRunningWithoutServing(endpoint),
     };
 
+    // A firewall that rejects, a changed listen address and a process that exits soon after each start look the same.
+    public static readonly Cause RefusingClients = RunningNotServing with
+    {
+        PresentTense = "refuses client connections, although its peers receive its messages",
+        PastTense = "refused client connections, although its peers received its messages",
+        State = EndpointState.Unreachable,
+        Condition = static (endpoint, cluster) =>
+            !endpoint.Restarts.IsRepeated && IsRefusing(endpoint) && IsAliveForPeers(endpoint, cluster),
+    };
+
     public static readonly Cause RestartingRepeatedly = new("restarting", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
         PresentTense = "has gone down repeatedly",
@@ -39,6 +49,18 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
             && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
     };
+
+    /// <summary>Whether the cause shows that the member's process has exited, but not why.</summary>
+    public static bool IsUnexplainedExit(Cause cause) => cause == Down || cause == RestartingRepeatedly || cause == RefusingClients;
+
+    /// <summary>
+    /// Whether the port has not responded since it began to accept connections again. A member serves no clients until it has caught up
+    /// with its peers (etcd server/embed/serve.go waits for ReadyNotify), so its silence shows neither a hang nor a network problem.
+    /// </summary>
+    private static bool MayBeStarting(EndpointHealth endpoint) =>
+        endpoint is { PreviousState: EndpointState.Unreachable, Probes.AcceptsConnections: true };
+
+    private static bool IsRefusing(EndpointHealth endpoint) => HasProblem(endpoint, ConnectionProblem.ConnectionRefused);
 
     /// <summary>Whether another port of the member responds, and nothing shows a network problem on the client port.</summary>
     private static bool IsRunningWithoutServing(EndpointHealth endpoint) =>

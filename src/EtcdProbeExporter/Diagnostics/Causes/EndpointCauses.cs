@@ -30,6 +30,7 @@ internal static partial class EndpointCauses
             // even if it refuses connections, so those causes precede the ones that rely on the connection error.
             DnsServerUnresponsive,
             DnsNameNotFound,
+            RefusingClients,
             PartitionedFromClients,
             Removed,
             WrongScheme, // Precedes NoBackend, which also matches a connection that is closed without a response.
@@ -44,7 +45,6 @@ internal static partial class EndpointCauses
             // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
             NotJoined,
             RunningNotServing,
-            CannotJoin, // Precedes UnresponsiveNetworkPath, because a member that is trying to join can have peer traffic.
             UnresponsiveNetworkPath,
             ProcessHung,
             UnresponsiveUndiagnosed,
