@@ -44,8 +44,9 @@ internal static class ClusterSettings
 
     public static readonly Setting MetricsUrl = Group.Add(
         "metrics_url", MetricsUrlTemplate.Parser,
-        "URL of the members' own metrics, where {host} is replaced by each endpoint's host. Needed only if the client port serves "
-            + "only gRPC (--listen-client-http-urls, as in k3s and RKE2). An endpoint's own metrics_url takes precedence.",
+        "URL of the members' own metrics, where {host} is replaced by each endpoint's host. Needed if the client port serves "
+            + "only gRPC (--listen-client-http-urls, as in k3s and RKE2). It also reveals a member that has not joined. An endpoint's "
+            + "own metrics_url takes precedence.",
         cluster => cluster.MetricsUrl, (cluster, url) => cluster with { MetricsUrl = url },
         defaultDescription: "/metrics at the client address");
 
