@@ -83,7 +83,7 @@ internal sealed record DisruptionMemory(TimeSpan Interval, TimeSpan Timeout)
 
     /// <summary>Whether the samples neither confirm a blocked WAL write nor show that the WAL has advanced.</summary>
     private static bool IsInconclusive(Cause cause, EndpointHealth endpoint) =>
-        (cause == EndpointCauses.WalIdle || cause == EndpointCauses.BackendStalled) && endpoint.Stall != StallLocation.Database
+        (cause == EndpointCauses.RaftIndexStopped || cause == EndpointCauses.BackendStalled) && endpoint.Stall != StallLocation.Database
             && !(endpoint.Probes.Storage?.Samples is [var previous, var current] && current.HasWalAdvancedSince(previous));
 
     private bool WasJustDiagnosedWithDiskStall(string endpoint, Instant now) =>

@@ -85,7 +85,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
     public void SampleMetrics(double at)
     {
         var storage = _storage ?? StorageSamples.None;
-        var fsyncs = 100 + ((fault == "disk" ? Math.Min(at, from) : at) * 4);
+        var fsyncs = 100 + ((fault is "disk" or "log" ? Math.Min(at, from) : at) * 4);
         _storage = fault == "backend"
             ? storage.WithError("connection refused")
             : storage.WithSample(new MemberMetricsSample(At(at), fault == "defrag", fsyncs));

@@ -19,11 +19,11 @@ internal static partial class EndpointCauses
     };
 
     // Without the member's metrics, a stopped raft index looks the same whether the disk is stalled or no entries arrive.
-    public static readonly Cause WalIdle = new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+    public static readonly Cause RaftIndexStopped = new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
     {
-        PresentTense = "is not writing to its WAL",
-        PastTense = "did not write to its WAL",
-        ShortText = "no WAL writes",
+        PresentTense = "is not committing entries",
+        PastTense = "did not commit entries",
+        ShortText = "raft index stopped",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Log],
     };

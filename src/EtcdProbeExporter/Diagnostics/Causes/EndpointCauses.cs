@@ -83,7 +83,7 @@ internal static partial class EndpointCauses
             // Write stall in the WAL or the backend. A member that still responds to heartbeats has no stalled disk.
             EntriesNotAppended,
             DiskStalled,
-            WalIdle,
+            RaftIndexStopped,
             BackendStalled,
 
             // Write stall in an unclear location. A member that is rejoining needs no action, and fast fsyncs rule out the disk.
