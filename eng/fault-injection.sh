@@ -14,7 +14,7 @@ expects=
 for argument; do
   case $argument in
     --minutes | --seed | --trial | --units) expects=number ;;
-    --etcd | --faults | --write | --list | --quick | --no-alerts | --remediation) expects= ;;
+    --etcd | --faults | --write | --list | --quick | --no-alerts | --no-heavy | --results | --remediation) expects= ;;
     -*) printf "error: unknown argument '%s'\n" "$argument" >&2; exit 2 ;;
     *) [ -z "$expects" ] || [[ $argument =~ ^[0-9]+$ ]] || { printf "error: '%s' is not a number\n" "$argument" >&2; exit 2; }; expects= ;;
   esac

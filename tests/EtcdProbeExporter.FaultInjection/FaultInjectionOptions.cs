@@ -11,6 +11,9 @@ internal sealed record FaultInjectionOptions
     /// <summary>The default budget for remediation trials. They do not check every scrape, so more of them can run at once.</summary>
     public const int DefaultRemediationUnits = 15;
 
+    /// <summary>The smallest budget, which runs one trial at a time.</summary>
+    private const int MinUnits = 3;
+
     public const string Usage = """
         usage: ./eng/fault-injection.sh --minutes N --seed S [OPTION...]   run trials for N minutes
                ./eng/fault-injection.sh --trial K --seed S [OPTION...]     replay trial K of seed S
@@ -21,8 +24,10 @@ internal sealed record FaultInjectionOptions
           --etcd DIR...      directories with etcd and etcdctl, or their parent directories (as in ETCD_RELEASES)
           --faults NAME,...  inject only these faults
           --quick            skip faults that take minutes or need the whole machine
+          --no-heavy         skip faults that need the whole machine, so that two runs can share it
+          --results DIR      the directory for results and evidence (default artifacts/fault-injection)
           --no-alerts        do not run Prometheus and Alertmanager
-          --units U          concurrency budget, 9 to 99 (default 9, or three 3-member clusters; 15 with --remediation)
+          --units U          concurrency budget, 3 to 99 (default 9, or three 3-member clusters; 15 with --remediation)
         """;
 
     public int Minutes { get; private init; }
@@ -42,6 +47,12 @@ internal sealed record FaultInjectionOptions
     /// <summary>Whether to skip faults that take minutes or need the whole machine.</summary>
     public bool IsQuick { get; private init; }
 
+    /// <summary>Whether to skip faults that need the whole machine.</summary>
+    public bool SkipsHeavyFaults { get; private init; }
+
+    /// <summary>The directory for results and evidence, or null for the default.</summary>
+    public string? ResultsDirectory { get; private init; }
+
     /// <summary>The concurrency budget. See <c>TrialPlan.Cost</c>.</summary>
     public int Units { get => field > 0 ? field : IsRemediation ? DefaultRemediationUnits : DefaultUnits; private init; }
 
@@ -57,13 +68,10 @@ internal sealed record FaultInjectionOptions
 
     /// <summary>The arguments that affect trial generation, other than the seed and the available releases.</summary>
     public string GeneratorArguments => string.Concat(
-        Faults.Count > 0
-            ? $" --faults '{string.Join(',', Faults)}'"
-            : "", IsQuick
-            ? " --quick"
-            : "", IsAlertingEnabled
-            ? ""
-            : " --no-alerts");
+        Faults.Count > 0 ? $" --faults '{string.Join(',', Faults)}'" : "",
+        IsQuick ? " --quick" : "",
+        SkipsHeavyFaults ? " --no-heavy" : "",
+        IsAlertingEnabled ? "" : " --no-alerts");
 
     /// <summary>Returns the command that replays one trial on this machine.</summary>
     public string FormatReplayCommand(int seed, int trialNumber) => string.Concat(
@@ -96,7 +104,7 @@ internal sealed record FaultInjectionOptions
                     options = options with { TrialNumber = trialNumber };
                     i++;
                     break;
-                case "--units" when ParseNumber(value) is >= DefaultUnits and <= 99 and var units:
+                case "--units" when ParseNumber(value) is >= MinUnits and <= 99 and var units:
                     options = options with { Units = units };
                     i++;
                     break;
@@ -117,6 +125,13 @@ internal sealed record FaultInjectionOptions
                     };
                     i++;
                     break;
+                case "--results" when value is { Length: > 0 } && !value.StartsWith('-'):
+                    options = options with { ResultsDirectory = value };
+                    i++;
+                    break;
+                case "--no-heavy":
+                    options = options with { SkipsHeavyFaults = true };
+                    break;
                 case "--no-alerts":
                     options = options with { IsAlertingEnabled = false };
                     break;
@@ -132,7 +147,7 @@ internal sealed record FaultInjectionOptions
                 case "--list":
                     options = options with { ListsFaults = true };
                     break;
-                case "--minutes" or "--seed" or "--trial" or "--units" or "--etcd" or "--faults":
+                case "--minutes" or "--seed" or "--trial" or "--units" or "--etcd" or "--faults" or "--results":
                     return (null, value is null ? $"{flag} requires a value" : $"{flag}: invalid value '{value}'");
                 default:
                     return (null, $"unknown argument '{flag}'");

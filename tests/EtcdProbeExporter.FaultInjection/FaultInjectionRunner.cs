@@ -49,7 +49,7 @@ internal static class FaultInjectionRunner
         return
         [
             .. all.Where(f => FaultCatalog.GetSkipReason(f) is null && !(options.IsQuick && (f.IsHeavy || f.IsLongRunning))
-                && (options.Faults.Count == 0 || options.Faults.Contains(f.Name))),
+                && !(options.SkipsHeavyFaults && f.IsHeavy) && (options.Faults.Count == 0 || options.Faults.Contains(f.Name))),
         ];
     }
 
@@ -59,13 +59,14 @@ internal static class FaultInjectionRunner
         return new Trial(plan, runInfo).RunAsync();
     }
 
-    /// <summary>Returns the latest commit that changed the exporter, followed by "+" if there are uncommitted changes.</summary>
+    /// <summary>Returns the latest commit that changed the exporter or its rules, followed by "+" for uncommitted changes.</summary>
     public static async Task<string> GetRevisionAsync()
     {
+        string[] paths = ["src", "rules"];
         try
         {
-            var revision = await RunningProcess.RunAsync("git", ["-C", Repository.Root, "log", "-1", "--format=%h", "--", "src"]);
-            var changes = await RunningProcess.RunAsync("git", ["-C", Repository.Root, "status", "--porcelain", "--", "src"]);
+            var revision = await RunningProcess.RunAsync("git", ["-C", Repository.Root, "log", "-1", "--format=%h", "--", .. paths]);
+            var changes = await RunningProcess.RunAsync("git", ["-C", Repository.Root, "status", "--porcelain", "--", .. paths]);
             return revision.Trim() + (changes.Length > 0 ? "+" : "");
         }
         catch (Exception e) when (e is InvalidOperationException or Win32Exception)

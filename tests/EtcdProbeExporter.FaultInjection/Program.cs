@@ -29,12 +29,22 @@ if (options.ListsFaults)
     }
 }
 
+// A run with faults that need the whole machine locks out other runs.
+var needsMachine = !options.SkipsHeavyFaults && !options.IsQuick
+    && FaultCatalog.All.Any(f => f.IsHeavy && (options.Faults.Count == 0 || options.Faults.Contains(f.Name)));
+using var machineLock = options.Minutes > 0 ? HostLock.TryAcquire("machine", isExclusive: needsMachine) : null;
+if (options.Minutes > 0 && machineLock is null)
+{
+    await Console.Error.WriteLineAsync("error: another fault-injection run is active; to run two at once, start both with --no-heavy");
+    return 2;
+}
+
 var passed = !(options.Minutes > 0 || options.TrialNumber is not null)
     || await (options.IsRemediation ? RemediationRunner.RunAsync(options) : FaultInjectionRunner.RunAsync(options));
 if (options.WritesReport)
 {
-    var figures = AccuracyReport.Format(
-        ResultStore.ReadTrials(ResultStore.DirectoryPath), ResultStore.ReadRemediationTrials(ResultStore.DirectoryPath));
+    var store = new ResultStore(options.ResultsDirectory);
+    var figures = AccuracyReport.Format(store.ReadTrials(), store.ReadRemediationTrials(), store.CountInconclusiveTrials());
     if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.FilePath), figures, out var page, out var problem))
     {
         await Console.Error.WriteLineAsync($"error: --write: {problem}");
@@ -42,7 +52,7 @@ if (options.WritesReport)
     }
 
     File.WriteAllText(AccuracyReport.FilePath, page);
-    Console.WriteLine($"updated the figures in {AccuracyReport.FilePath}");
+    Console.WriteLine($"{figures}\nupdated the figures in {AccuracyReport.FilePath}");
 }
 
 return passed ? 0 : 1;

@@ -8,6 +8,9 @@ internal static class TrialScheduler
     /// <summary>The p90 duration of a trial. Only the first trial may start when less than this time remains.</summary>
     private static readonly TimeSpan TypicalTrialDuration = TimeSpan.FromMinutes(1);
 
+    /// <summary>The time between two starts. Clusters and exporters that start together delay each other by seconds.</summary>
+    private static readonly TimeSpan StartInterval = TimeSpan.FromSeconds(3);
+
     /// <summary>Runs trials and waits for all of them to finish.</summary>
     /// <param name="options">The duration of the run and the concurrency budget.</param>
     /// <param name="createTrial">Maps a trial number to the trial's cost and the function that runs it.</param>
@@ -20,6 +23,7 @@ internal static class TrialScheduler
         for (var number = 0; number == 0 || stopwatch.Elapsed < latestStart; number++)
         {
             var (cost, runAsync) = createTrial(number);
+            cost = Math.Min(cost, options.Units); // A trial that exceeds the budget runs alone.
             await budget.AcquireAsync(cost);
             if (number > 0 && stopwatch.Elapsed >= latestStart)
             {
@@ -38,6 +42,7 @@ internal static class TrialScheduler
                     budget.Release(cost);
                 }
             }));
+            await Task.Delay(StartInterval);
         }
 
         await Task.WhenAll(running);

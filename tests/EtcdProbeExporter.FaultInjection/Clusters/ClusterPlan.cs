@@ -50,6 +50,9 @@ internal sealed record ClusterPlan(
     /// <summary>Whether members use peer certificates that expire within a day.</summary>
     public bool HasExpiringPeerCertificates { get; init; }
 
+    /// <summary>Whether the first member's data directory is a small file system of its own.</summary>
+    public bool HasSmallDisk { get; init; }
+
     public DeploymentQuirks Quirks { get; init; }
 
     public override string ToString() =>

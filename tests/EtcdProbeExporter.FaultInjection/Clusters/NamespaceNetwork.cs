@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net.NetworkInformation;
 using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.FaultInjection.Clusters;
@@ -27,17 +28,18 @@ internal sealed class NamespaceNetwork : IAsyncDisposable
 {
     private const int MaxMembers = 8;
 
+    /// <summary>The 10.N.0.0/16 network of this process, with the lock that keeps other runs out of it.</summary>
+    private static readonly Lazy<(int SecondOctet, IDisposable Lock)> AddressRange = new(ReserveAddressRange);
+
     private static int _instanceCount;
 
     private readonly int _instance = Interlocked.Increment(ref _instanceCount);
     private readonly List<string> _namespaces = [];
     private readonly string _rulesFile = Path.GetTempFileName();
 
-    private string Prefix => string.Create(CultureInfo.InvariantCulture, $"ca{Environment.ProcessId % 10000}{_instance % 1000}");
+    private string Prefix => string.Create(CultureInfo.InvariantCulture, $"ca{Environment.ProcessId:x}x{_instance % 1000}");
 
     private string BridgeNamespace => Prefix + "s";
-
-    private static int SecondOctet => 200 + (Environment.ProcessId % 55);
 
     public static async Task<NamespaceNetwork> CreateAsync()
     {
@@ -99,8 +101,24 @@ internal sealed class NamespaceNetwork : IAsyncDisposable
         File.Delete(_rulesFile);
     }
 
+    // A range that an interface already uses is skipped, because a run that was killed leaves its interfaces and routes behind.
+    private static (int SecondOctet, IDisposable Lock) ReserveAddressRange()
+    {
+        var used = NetworkInterface.GetAllNetworkInterfaces().SelectMany(i => i.GetIPProperties().UnicastAddresses)
+            .Select(a => a.Address.GetAddressBytes()).Where(a => a is [10, _, _, _]).Select(a => (int)a[1]);
+        foreach (var octet in Enumerable.Range(200, 55).Except(used))
+        {
+            if (HostLock.TryAcquire(string.Create(CultureInfo.InvariantCulture, $"network-{octet}"), isExclusive: true) is { } held)
+            {
+                return (octet, held);
+            }
+        }
+
+        throw new InvalidOperationException("all networks from 10.200.0.0/16 to 10.254.0.0/16 are in use");
+    }
+
     private string GetSubnet(int number) =>
-        string.Create(CultureInfo.InvariantCulture, $"10.{SecondOctet}.{((_instance * MaxMembers) + number) % 256}");
+        string.Create(CultureInfo.InvariantCulture, $"10.{AddressRange.Value.SecondOctet}.{((_instance * MaxMembers) + number) % 256}");
 
     private static Task<string> RunIpAsync(params string[] arguments) => RunningProcess.RunAsync(Tools.Find("ip")!, arguments);
 }

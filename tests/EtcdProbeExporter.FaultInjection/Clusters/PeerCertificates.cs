@@ -7,9 +7,9 @@ internal sealed class PeerCertificates : IDisposable
 {
     private readonly TestCertificates _authority = new();
     private readonly List<(string Host, string CertFile, string KeyFile)> _pairs = [];
-    private int _renewalCount;
+    private int _sequence;
 
-    public bool AreRenewed => _renewalCount > 0;
+    public bool AreRenewed { get; private set; }
 
     public IReadOnlyList<string> CreateArguments(string name, MemberNode node)
     {
@@ -26,14 +26,23 @@ internal sealed class PeerCertificates : IDisposable
     /// <summary>Overwrites each certificate and key with a new pair.</summary>
     public void Renew()
     {
+        Reissue(expiresAt: null);
+        AreRenewed = true;
+    }
+
+    /// <summary>Overwrites each certificate with an expired one. Open peer connections are unaffected.</summary>
+    public void Expire() => Reissue(DateTimeOffset.UtcNow.AddMinutes(-5));
+
+    public void Dispose() => _authority.Dispose();
+
+    private void Reissue(DateTimeOffset? expiresAt)
+    {
         foreach (var (host, certFile, keyFile) in _pairs)
         {
-            var next = _authority.Sign($"renewed{++_renewalCount}", host);
+            var next = _authority.Sign($"reissued{++_sequence}", host, expiresAt);
             next.Certificate.Dispose();
             File.Move(next.CertFile, certFile, overwrite: true);
             File.Move(next.KeyFile, keyFile, overwrite: true);
         }
     }
-
-    public void Dispose() => _authority.Dispose();
 }

@@ -7,9 +7,11 @@ internal sealed class TrialCluster : IAsyncDisposable
 {
     private readonly List<EtcdMember> _members = [];
     private readonly Dictionary<EtcdMember, MemberNode> _nodes = [];
+    private readonly Dictionary<EtcdMember, List<string>> _arguments = [];
     private readonly NamespaceNetwork? _network;
     private readonly PeerCertificates? _peerCertificates;
     private int _nextMemberIndex;
+    private string? _mountPoint;
 
     private TrialCluster(ClusterPlan plan, NamespaceNetwork? network)
     {
@@ -45,6 +47,11 @@ internal sealed class TrialCluster : IAsyncDisposable
             foreach (var (node, release) in nodes.Zip(plan.Releases))
             {
                 cluster._members.Add(cluster.CreateMember(cluster.NextMemberName(), node, EtcdRelease.Get(release), peers, isNew: true));
+            }
+
+            if (plan.HasSmallDisk)
+            {
+                await cluster.MountSmallDiskAsync(cluster._members[0]);
             }
 
             cluster._members.ForEach(m => m.Start());
@@ -121,6 +128,11 @@ internal sealed class TrialCluster : IAsyncDisposable
         return Task.CompletedTask;
     }
 
+    public void ExpirePeerCertificates() => _peerCertificates!.Expire();
+
+    /// <summary>Adds an argument for the next start of every member. It overrides an earlier value of the same flag.</summary>
+    public void AddArgument(string argument) => _members.ForEach(m => _arguments[m].Add(argument));
+
     public string GetClientUrl(EtcdMember member) => $"{Credentials.Scheme}://{member.Endpoint}";
 
     public string GetPeerUrl(EtcdMember member) => _nodes[member].PeerUrl;
@@ -168,6 +180,11 @@ internal sealed class TrialCluster : IAsyncDisposable
             await relay.DisposeAsync();
         }
 
+        if (_mountPoint is not null)
+        {
+            await RunningProcess.RunAsync("umount", ["--lazy", _mountPoint]);
+        }
+
         Directory.Delete(DataDirectory, recursive: true);
         if (_network is not null)
         {
@@ -184,13 +201,21 @@ internal sealed class TrialCluster : IAsyncDisposable
         .. quirks.HasFlag(DeploymentQuirks.NoQuota) ? (string[])["--quota-backend-bytes=-1"] : [],
     ];
 
+    // etcd preallocates two WAL segments of 64 MB each. The rest must be above the exporter's threshold for low disk space.
+    private async Task MountSmallDiskAsync(EtcdMember member)
+    {
+        var path = Directory.CreateDirectory(GetDataDirectory(member)).FullName;
+        await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=640m,mode=700", "tmpfs", path]);
+        _mountPoint = path;
+    }
+
     private EtcdMember CreateMember(string name, MemberNode node, EtcdRelease release, string peers, bool isNew)
     {
         var client = $"{Credentials.Scheme}://{node.Host}:{node.ClientPort}";
         var peer = $"{node.PeerScheme}://{node.PeerHost}:{node.PeerPort}";
         var advertised = Plan.Quirks.HasFlag(DeploymentQuirks.AdvertisesLocalhost) ? $"http://localhost:{node.ClientPort}" : client;
         var data = Path.Combine(DataDirectory, name);
-        var member = new EtcdMember(release, name, node.ClientPort, node.PeerPort, data,
+        List<string> arguments =
         [
             "--name", name, "--data-dir", data, "--listen-client-urls", client, "--advertise-client-urls", advertised,
             "--listen-peer-urls", peer, "--initial-advertise-peer-urls", node.PeerUrl,
@@ -199,9 +224,13 @@ internal sealed class TrialCluster : IAsyncDisposable
                 : "existing", "--initial-cluster-token", Path.GetFileName(DataDirectory),
             "--logger", "zap", "--log-outputs", "stderr", .. Credentials.CreateServerArguments(node),
             .. _peerCertificates?.CreateArguments(name, node) ?? [], .. Plan.Arguments, .. GetQuirkArguments(Plan.Quirks),
-        ])
-        { Host = node.Host, Namespace = node.Namespace };
-        _nodes[member] = node;
+        ];
+        var member = new EtcdMember(release, name, node.ClientPort, node.PeerPort, data, arguments)
+        {
+            Host = node.Host,
+            Namespace = node.Namespace,
+        };
+        (_nodes[member], _arguments[member]) = (node, arguments);
         return member;
     }
 }

@@ -11,6 +11,8 @@ namespace EtcdProbeExporter.FaultInjection.Faults;
 /// <summary>Faults that involve the stored data, such as an exceeded quota, heavy load, maintenance and corruption.</summary>
 internal static class DataFaults
 {
+    public const string SmallQuotaArgument = "--quota-backend-bytes=8388608";
+
     private static readonly string[] LargeRequestArguments = ["--max-txn-ops=10000", "--max-request-bytes=10485760"];
 
     private static readonly string[] AlarmPages =
@@ -25,20 +27,30 @@ internal static class DataFaults
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("quota exceeded", 4, FillQuotaAsync)
+        new("quota exceeded", 4, s => FillQuotaAsync(s, keepsKeys: false))
         {
-            EtcdArguments = ["--quota-backend-bytes=8388608"],
+            EtcdArguments = [SmallQuotaArgument],
             IsExclusive = true,
             Alerts = new FaultAlerts(["EtcdAlarmNoSpace"], AlarmPages, []) { RejectsWrites = true },
         },
         new(
             "CORRUPT alarm",
             1,
-            RaiseCorruptAlarmAsync)
+            s => RaiseAlarmAsync(s, "CORRUPT", StateSets.Corrupt))
         {
             IsExclusive = true,
             SecurityModes = [SecurityMode.Plain],
             Alerts = new FaultAlerts(["EtcdAlarmCorrupt"], AlarmPages, []) { RejectsWrites = true },
+        },
+        // The alarm is disarmed while all members are healthy, so no member needs a disruptive step at any time.
+        new("NOSPACE alarm disarmed", 2, s => RaiseAlarmAsync(s, "NOSPACE", StateSets.NoSpace))
+        {
+            MinMembers = 3,
+            IsExclusive = true,
+            IsScenario = true,
+            EndsByItself = true,
+            SecurityModes = [SecurityMode.Plain],
+            Alerts = new FaultAlerts(["EtcdAlarmNoSpace"], AlarmPages, []) { RejectsWrites = true },
         },
         new("corrupted key", 2, CorruptKeyAsync)
         {
@@ -102,8 +114,10 @@ internal static class DataFaults
         new("many clients", 2, GenerateLoadAsync) { IsHeavy = true, EndsByItself = true, Alerts = LoadAlerts },
     ];
 
-    // Overwrites a single key, so that the history fills the quota and compaction frees the space.
-    private static async Task<RepairAction> FillQuotaAsync(FaultContext context)
+    /// <summary>Writes keys under /fill/ until every member reports NOSPACE.</summary>
+    /// <param name="context">The fault's context.</param>
+    /// <param name="keepsKeys">Whether each put creates a key. If false, one key is overwritten, and compaction frees the space.</param>
+    public static async Task<RepairAction> FillQuotaAsync(FaultContext context, bool keepsKeys)
     {
         using var gateway = CreateGatewayClient(context, context.Cluster.Members.First(context.IsHealthy));
         var value = Convert.ToBase64String(new byte[60_000]);
@@ -116,7 +130,8 @@ internal static class DataFaults
                     {
                         try
                         {
-                            await PostAsync(gateway, "/v3/kv/put", new { key = JsonGatewayClient.ToBase64("/fill/up"), value });
+                            var key = JsonGatewayClient.ToBase64(keepsKeys ? $"/fill/{Guid.NewGuid()}" : "/fill/up");
+                            await PostAsync(gateway, "/v3/kv/put", new { key, value });
                             return false;
                         }
                         catch (EtcdGatewayException e) when (e.Message.Contains("space exceeded", StringComparison.Ordinal))
@@ -170,18 +185,17 @@ internal static class DataFaults
         });
     }
 
-    private static async Task<RepairAction> RaiseCorruptAlarmAsync(FaultContext context)
+    private static async Task<RepairAction> RaiseAlarmAsync(FaultContext context, string alarm, string[] states)
     {
         using var gateway = CreateGatewayClient(context, context.Cluster.Members[0]);
-        var (endpoint, status) = context.Client.Statuses.First();
-        context.FalselyAlarmedMembers.Add(context.Cluster.Members.First(m => context.GetEndpoint(m) == endpoint));
+        var status = context.Client.Statuses.Values.First();
         var finish = await context.FaultLog.InjectAsync(
-            [.. context.Cluster.Members.Select(m => context.CreateEffect(m, StateSets.Corrupt))],
+            [.. context.Cluster.Members.Select(m => context.CreateEffect(m, states))],
             () =>
                 PostAsync(
                     gateway,
                     "/v3/maintenance/alarm",
-                    new { action = "ACTIVATE", memberID = status.MemberId.ToString(CultureInfo.InvariantCulture), alarm = "CORRUPT" }),
+                    new { action = "ACTIVATE", memberID = status.MemberId.ToString(CultureInfo.InvariantCulture), alarm }),
             () => context.Cluster.EtcdctlAsync(["alarm", "disarm"]));
         return () => finish();
     }
@@ -190,7 +204,7 @@ internal static class DataFaults
     private static async Task<RepairAction> CorruptKeyAsync(FaultContext context)
     {
         var member = context.ReserveMember();
-        context.CorruptedMembers.Add(member);
+        context.AddCondition(new FaultCondition(FaultLocation.Data, member, () => Task.CompletedTask, () => Task.CompletedTask));
         context.FaultLog.CorruptedEndpoints.Add((context.Clock.Now, context.GetEndpoint(member)));
         context.FaultLog.Allow("hash_mismatch");
         context.FaultLog.RequireViolation("hash_mismatch");

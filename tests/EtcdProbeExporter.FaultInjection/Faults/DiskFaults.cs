@@ -1,3 +1,5 @@
+using EtcdProbeExporter.FaultInjection.Client;
+using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.Harness;
 
@@ -6,7 +8,8 @@ namespace EtcdProbeExporter.FaultInjection.Faults;
 /// <summary>Faults that delay or block fdatasync for the WAL, the backend or both.</summary>
 internal static class DiskFaults
 {
-    private static readonly TimeSpan HangDuration = TimeSpan.FromSeconds(120);
+    /// <summary>This is longer than any trial, so that a hung disk never recovers by itself.</summary>
+    private static readonly TimeSpan HangDuration = TimeSpan.FromMinutes(15);
 
     private static readonly string[] DiskPages =
         ["EtcdDiskStalled", "EtcdWalFsyncSlow", "EtcdBackendCommitSlow", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn"];
@@ -26,13 +29,11 @@ internal static class DiskFaults
         new(
             "backend hangs",
             4,
-            s =>
-                HangAsync(
-                    s, StateSets.BackendHung, QuorumStatus.Unknown, m => m.DelayBackendFsyncAsync(HangDuration)))
-                    {
-                        RequiredTools = ["strace"],
-                        Alerts = HangAlerts,
-                    },
+            s => HangAsync(s, StateSets.BackendHung, QuorumStatus.Unknown, m => m.DelayBackendFsyncAsync(HangDuration), sparesWal: true))
+            {
+                RequiredTools = ["strace"],
+                Alerts = HangAlerts,
+            },
         new(
             "disk hangs",
             3,
@@ -47,10 +48,34 @@ internal static class DiskFaults
             3,
             s => DelayAsync(s, (m, delay) => m.DelayBackendFsyncAsync(delay))) { RequiredTools = ["strace"] },
         new("slow disk", 2, s => DelayAsync(s, (m, delay) => m.DelayFdatasyncAsync(delay))) { RequiredTools = ["strace"] },
+        CreateLeaderScenario("leader disk hangs", HangLeaderAsync),
+        CreateLeaderScenario("leader disk hangs under load", HangLeaderUnderLoadAsync) with { SecurityModes = [SecurityMode.Plain] },
     ];
 
+    private static Fault CreateLeaderScenario(string name, Func<FaultContext, Task<RepairAction>> inject) => new(name, 2, inject)
+    {
+        MinMembers = 3,
+        IsExclusive = true,
+        IsScenario = true,
+        RequiredTools = ["strace"],
+        Alerts = HangAlerts,
+    };
+
+    private static Task<RepairAction> HangLeaderAsync(FaultContext context)
+    {
+        context.Target = TargetRole.Leader;
+        return HangAsync(context, StateSets.WalHung, QuorumStatus.Unknown, m => m.DelayFdatasyncAsync(HangDuration));
+    }
+
+    // The writes continue until the trial ends, so the member has a backlog to catch up on.
+    private static Task<RepairAction> HangLeaderUnderLoadAsync(FaultContext context)
+    {
+        context.RegisterForDisposal(new BackgroundWrites(context.Cluster));
+        return HangLeaderAsync(context);
+    }
+
     private static async Task<RepairAction> HangAsync(
-        FaultContext context, string[] states, QuorumStatus quorum, Func<EtcdMember, Task<IAsyncDisposable>> inject)
+        FaultContext context, string[] states, QuorumStatus quorum, Func<EtcdMember, Task<IAsyncDisposable>> inject, bool sparesWal = false)
     {
         var member = context.ReserveMember();
         if (context.Client.FindLeaderEndpoint() == context.GetEndpoint(member))
@@ -59,13 +84,8 @@ internal static class DiskFaults
             context.FaultLog.AllowedPages.Add("EtcdLeaseFailing");
         }
 
-        IAsyncDisposable? trace = null;
-        return await context.InjectAsync(
-            member,
-            context.CreateEffect(member, states) with { Quorum = quorum },
-            async () => trace = await inject(member),
-            async () => await trace!.DisposeAsync(),
-            FaultLocation.Disk);
+        var effect = context.CreateEffect(member, states) with { Quorum = quorum };
+        return await TraceAsync(context, member, effect, () => inject(member), sparesWal);
     }
 
     // The resulting latency is unpredictable, so the accepted states come from the independent client's results.
@@ -75,13 +95,26 @@ internal static class DiskFaults
         var delay = TimeSpan.FromMilliseconds(20 * Math.Pow(100, context.Random.NextDouble())); // 20 to 2000 ms
         context.FaultLog.Write(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms"));
         context.FaultLog.AllowedPages.UnionWith(GetAllowedPages(delay));
+        var effect = context.CreateEffect(member, StateSets.Healthy) with { IsRequired = false, Quorum = QuorumStatus.Unknown };
+        return await TraceAsync(context, member, effect, () => inject(member, delay), sparesWal: false);
+    }
+
+    // The delay is detached when the member is stopped and attached to its next process, so it may be removed several times.
+    private static async Task<RepairAction> TraceAsync(
+        FaultContext context, EtcdMember member, FaultEffect effect, Func<Task<IAsyncDisposable>> startTrace, bool sparesWal)
+    {
         IAsyncDisposable? trace = null;
-        return await context.InjectAsync(
-            member,
-            context.CreateEffect(member, StateSets.Healthy) with { IsRequired = false, Quorum = QuorumStatus.Unknown },
-            async () => trace = await inject(member, delay),
-            async () => await trace!.DisposeAsync(),
-            FaultLocation.Disk);
+        var finish = await context.FaultLog.InjectAsync([effect], AttachAsync, DetachAsync);
+        return context.AddCondition(
+            new FaultCondition(FaultLocation.Disk, member, AttachAsync, finish) { IsCertain = effect.IsRequired, SparesWal = sparesWal });
+
+        async Task AttachAsync() => trace = await startTrace();
+
+        async Task DetachAsync()
+        {
+            await (trace?.DisposeAsync() ?? ValueTask.CompletedTask);
+            trace = null;
+        }
     }
 
     /// <summary>

@@ -103,7 +103,8 @@ internal static class ExporterFaults
             ScrapeSampleParser.DiskHungThreshold + (3 * context.Deadline), [ScrapeSampleParser.DiskHung], repair);
     }
 
-    private static async Task PrepareProxyAsync(FaultContext context)
+    /// <summary>Starts a gRPC proxy for all members and adds it to the exporter's endpoints.</summary>
+    public static async Task PrepareProxyAsync(FaultContext context)
     {
         var address = string.Create(CultureInfo.InvariantCulture, $"{IPAddress.Loopback}:{Ports.Next()}");
         var endpoints = string.Join(',', context.Cluster.Members.Select(m => m.Endpoint));

@@ -35,6 +35,18 @@ internal sealed record Fault(string Name, int Weight, Func<FaultContext, Task<Re
     /// <summary>Whether this must be the only fault in its trial. Remediation trials ignore this.</summary>
     public bool IsExclusive { get; init; }
 
+    /// <summary>
+    /// Whether the fault reproduces a whole incident. The remediation test pairs it with no other fault, and the operator starts only when
+    /// the injection is complete.
+    /// </summary>
+    public bool IsScenario { get; init; }
+
+    /// <summary>Whether the cluster must start with exactly one member. Only remediation trials support this.</summary>
+    public bool NeedsSingleMember { get; init; }
+
+    /// <summary>Whether the first member needs a small file system of its own. Only remediation trials support this.</summary>
+    public bool UsesSmallDisk { get; init; }
+
     /// <summary>Whether the fault needs the whole machine, so that no other trial can run concurrently.</summary>
     public bool IsHeavy { get; init; }
 

@@ -18,7 +18,7 @@ internal static class FaultCatalog
             .Concat(fault.RequiredReleases.Where(r => EtcdRelease.All.All(a => a.Name != r)).Select(r => "etcd " + r))
             .ToList();
         return missing.Count > 0 ? "needs " + string.Join(", ", missing)
-            : fault.UsesNamespaces && Environment.UserName != "root" ? "needs root"
+            : (fault.UsesNamespaces || fault.UsesSmallDisk) && Environment.UserName != "root" ? "needs root"
             : null;
     }
 }

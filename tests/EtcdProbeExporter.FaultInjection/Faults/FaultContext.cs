@@ -77,11 +77,10 @@ internal sealed class FaultContext(TrialCluster cluster, IndependentClient clien
         }
     }
 
-    /// <summary>The members whose data differs from that of the others.</summary>
-    public HashSet<EtcdMember> CorruptedMembers { get; } = [];
+    public IReadOnlyList<FaultCondition> ActiveConditions => [.. Conditions.Where(c => c.EndedAt is null)];
 
-    /// <summary>The members that a CORRUPT alarm names although their data is intact.</summary>
-    public HashSet<EtcdMember> FalselyAlarmedMembers { get; } = [];
+    /// <summary>Whether the exporter probes the members. If false, it probes only <see cref="NonMemberEndpoints"/>.</summary>
+    public bool ProbesMembers { get; set; } = true;
 
     /// <summary>A second, unrelated cluster, or null if no fault needs one.</summary>
     public TrialCluster? ForeignCluster { get; set; }
@@ -174,6 +173,7 @@ internal sealed class FaultContext(TrialCluster cluster, IndependentClient clien
     {
         lock (_conditions)
         {
+            condition.StartedAt = clock.Now;
             _conditions.Add(condition);
         }
 
@@ -190,7 +190,7 @@ internal sealed class FaultContext(TrialCluster cluster, IndependentClient clien
     public void MarkEnded(FaultCondition condition)
     {
         condition.EndedAt = clock.Now;
-        if (condition.Member is { } member)
+        if (condition.Member is { } member && !ActiveConditions.Any(c => c.Member == member && c.Location != FaultLocation.Data))
         {
             ReleaseMember(member);
         }

@@ -17,7 +17,7 @@ internal static class ProcessFaults
         new("flapping", 3, FlapAsync) { IsMomentary = true, HasLongInjection = true },
     ];
 
-    private static async Task<RepairAction> FreezeAsync(FaultContext context)
+    public static async Task<RepairAction> FreezeAsync(FaultContext context)
     {
         var member = context.ReserveMember();
         // After it resumes, the member may report no leader until it learns the new leader or term.
@@ -41,7 +41,7 @@ internal static class ProcessFaults
         return () => Task.CompletedTask;
     }
 
-    private static async Task<RepairAction> KillAsync(FaultContext context)
+    public static async Task<RepairAction> KillAsync(FaultContext context)
     {
         var member = context.ReserveMember();
         var effect = context.CreateEffect(member, StateSets.Unreachable) with

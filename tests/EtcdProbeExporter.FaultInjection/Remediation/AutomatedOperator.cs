@@ -14,8 +14,7 @@ internal sealed class AutomatedOperator(FaultContext context)
     /// <summary>The wait after a network repair. Members can take 20 s to reconnect after a partition (measured on 3.5).</summary>
     private static readonly TimeSpan PeerReconnectDelay = TimeSpan.FromSeconds(22);
 
-    /// <summary>How long an investigation takes. The exporter has this long to replace the step with a specific one.</summary>
-    private static readonly TimeSpan InvestigationDuration = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MinReadOnlyTimeout = TimeSpan.FromSeconds(30);
 
     private const int MaxAttemptsPerStep = 3;
 
@@ -24,6 +23,7 @@ internal sealed class AutomatedOperator(FaultContext context)
 
     private readonly RemediationExecutor _executor = new(context);
     private readonly List<string> _steps = [];
+    private readonly List<(TimeSpan At, ReportedStep Step)> _disruptions = [];
     private readonly Dictionary<string, int> _attempts = [];
     private ReportedStep? _currentStep;
     private TimeSpan _currentStepSince;
@@ -32,7 +32,22 @@ internal sealed class AutomatedOperator(FaultContext context)
     /// <summary>The steps that were carried out, each with its time and cause.</summary>
     public IReadOnlyList<string> Steps => _steps;
 
-    public IReadOnlyList<string> Harms => _executor.Harms;
+    /// <summary>The disruptive steps that were carried out.</summary>
+    public IReadOnlyList<(TimeSpan At, ReportedStep Step)> Disruptions => _disruptions;
+
+    /// <summary>The harm of repeating a disruptive step that does not help, or null if that did not happen.</summary>
+    public string? RepetitionHarm { get; private set; }
+
+    public bool HasEffectiveStep { get; private set; }
+
+    /// <summary>The first read-only step that outlasted <see cref="ReadOnlyTimeout"/>, or null if none has.</summary>
+    public string? ReadOnlyStep { get; private set; }
+
+    /// <summary>How long the exporter has to replace a read-only step. It confirms a disruptive one over several intervals.</summary>
+    public TimeSpan ReadOnlyTimeout => 3 * context.Deadline > MinReadOnlyTimeout ? 3 * context.Deadline : MinReadOnlyTimeout;
+
+    /// <summary>The time since which every step has been read-only, or null if the current step is not.</summary>
+    public TimeSpan? InvestigatingSince { get; private set; }
 
     /// <summary>The time since which there has been nothing to do, or null if a step is pending.</summary>
     public TimeSpan? IdleSince { get; private set; }
@@ -87,11 +102,32 @@ internal sealed class AutomatedOperator(FaultContext context)
             return;
         }
 
-        var age = context.Clock.Now - _currentStepSince;
-        if (HasPendingStep ? age >= DebounceDelay
-            : step.IsInvestigation && age >= InvestigationDuration && !_attempts.ContainsKey(step.Key))
+        if (HasPendingStep && context.Clock.Now - _currentStepSince >= DebounceDelay)
         {
             await ExecuteAsync(step);
+        }
+    }
+
+    /// <summary>
+    /// Records that the advice ended at the current read-only step, and repairs the faults without it so that the advice during recovery is
+    /// still checked. Returns false if there was nothing that could be repaired.
+    /// </summary>
+    public async Task<bool> RepairWithoutAdviceAsync()
+    {
+        ReadOnlyStep ??= CurrentStepText;
+        context.FaultLog.Write($"READ-ONLY: {CurrentStepText}; repairing without advice");
+        try
+        {
+            return await _executor.RepairAllAsync();
+        }
+        catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
+        {
+            context.FaultLog.Write($"repair failed: {e.Message}");
+            return false;
+        }
+        finally
+        {
+            (InvestigatingSince, _nextStepAt) = (null, context.Clock.Now + PeerReconnectDelay);
         }
     }
 
@@ -111,6 +147,7 @@ internal sealed class AutomatedOperator(FaultContext context)
         }
 
         _currentStep = advice.Step;
+        InvestigatingSince = _currentStep is { IsInvestigation: true } ? InvestigatingSince ?? now : null;
         IdleSince = HasPendingStep ? null : IdleSince ?? now;
     }
 
@@ -126,9 +163,9 @@ internal sealed class AutomatedOperator(FaultContext context)
         {
             GiveUpReason = attempts > MaxAttemptsPerStep ? $"first step unchanged after {MaxAttemptsPerStep} attempts: {CurrentStepText}"
                 : $"gave up after {MaxSteps} steps; first step: {CurrentStepText}";
-            if (step.Action is "restart" or "stop")
+            if (step.IsDisruptive)
             {
-                _executor.Harms.Add($"{step} was requested repeatedly");
+                RepetitionHarm = $"{step} was requested repeatedly";
             }
 
             return;
@@ -136,12 +173,20 @@ internal sealed class AutomatedOperator(FaultContext context)
 
         context.FaultLog.Write($"STEP: {step}");
         _steps.Add(FormattableString.Invariant($"{context.Clock.Now.TotalSeconds:0} s {step}"));
+        if (!RemediationExecutor.Supports(step.Action, step.Target))
+        {
+            GiveUpReason = "unsupported step: " + FormatStep(step);
+            return;
+        }
+
+        if (step.IsDisruptive)
+        {
+            _disruptions.Add((context.Clock.Now, step));
+        }
+
         try
         {
-            if (!await _executor.TryExecuteAsync(step))
-            {
-                GiveUpReason = "unsupported step: " + FormatStep(step);
-            }
+            HasEffectiveStep |= await _executor.ExecuteAsync(step);
         }
         catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
         {

@@ -2,7 +2,7 @@ namespace EtcdProbeExporter.FaultInjection.Remediation;
 
 /// <summary>The state of a member at the moment that a step stops its process or deletes its data.</summary>
 /// <param name="Member">The member's name.</param>
-/// <param name="HasFault">Whether the member has a fault, or had one until a moment ago.</param>
+/// <param name="HasFault">Whether the member has, or just had, a fault that stopping it addresses.</param>
 /// <param name="IsVoting">Whether the member participates in quorum.</param>
 /// <param name="OtherVotingCount">The number of other members that participate in quorum.</param>
 /// <param name="VoterCount">The number of voting members, including this one.</param>
@@ -30,6 +30,7 @@ internal static class HarmChecker
             : disruption.IsVoting && disruption.IsClusterWritable && disruption.OtherVotingCount <= disruption.VoterCount / 2
                 ? $"stopped {disruption.Member}, which was needed for quorum ({disruption.OtherVotingCount} of {disruption.VoterCount} "
                     + $"voting members remained)"
-            : !disruption.HasFault && !disruption.RemovesData ? $"stopped {disruption.Member}, which had no injected fault"
+            : !disruption.HasFault && !disruption.RemovesData
+                ? $"stopped {disruption.Member}, which had no injected fault that required it"
             : null;
 }

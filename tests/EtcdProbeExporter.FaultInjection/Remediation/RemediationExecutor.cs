@@ -1,4 +1,3 @@
-using EtcdProbeExporter.FaultInjection.Client;
 using EtcdProbeExporter.FaultInjection.Faults;
 using EtcdProbeExporter.Harness;
 
@@ -6,136 +5,139 @@ namespace EtcdProbeExporter.FaultInjection.Remediation;
 
 /// <summary>
 /// Carries out the exporter's steps on the real cluster by stopping and starting processes, restoring networks and running etcdctl. A fault
-/// condition is removed only by a step that addresses its location.
+/// condition is removed only by a step that addresses its location. Each handler returns whether it changed anything.
 /// </summary>
 internal sealed class RemediationExecutor(FaultContext context)
 {
     /// <summary>How long etcd is given to shut down before it is killed. A frozen process never shuts down.</summary>
     private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(3);
 
-    /// <summary>The faults that an operator finds and fixes by examining a member's node, process and log output.</summary>
-    private static readonly FaultLocation[] InvestigatedLocations =
-    [
-        FaultLocation.Process, FaultLocation.Disk, FaultLocation.LogReader, FaultLocation.PeerNetwork, FaultLocation.ClientNetwork,
-        FaultLocation.Dns, FaultLocation.PeerCertificate,
-    ];
+    private static readonly Dictionary<(string Action, string Target), Func<RemediationExecutor, ReportedStep, Task<bool>>> Handlers = new()
+    {
+        [("start", "member")] = (e, step) => e.StartOrReconnectAsync(step),
+        [("stop", "member")] = (e, step) => e.StopMemberAsync(e.FindMember(step)),
+        [("restart", "member")] = (e, step) => e.RestartMemberAsync(e.FindMember(step)),
+        [("replace", "member")] = (e, step) => e.ReplaceMemberAsync(e.FindMember(step)),
+        [("repair", "disk")] = (e, step) => e.FixDiskAndStartAsync(step, FaultLocation.Disk, FaultLocation.DiskSpace),
+        [("free", "disk")] = (e, step) => e.FixDiskAndStartAsync(step, FaultLocation.DiskSpace),
+        [("relieve", "disk")] = (e, step) => e.FixAsync(step, FaultLocation.Disk),
+        [("free", "space")] = (e, step) => e.FreeSpaceAsync(step),
+        [("disarm", "alarm")] = (e, _) => e.DisarmAlarmsAsync(),
+        [("repair", "network")] = (e, step) => e.FixAsync(step, FaultLocation.PeerNetwork),
+        // Tracing the network path also uncovers a wrong DNS record.
+        [("open", "way")] = (e, step) => e.FixAsync(step, FaultLocation.ClientNetwork, FaultLocation.Dns),
+        [("repair", "names")] = (e, step) => e.FixAsync(step, FaultLocation.Dns),
+        [("start", "log_reader")] = (e, step) => e.FixAsync(step, FaultLocation.LogReader),
+        [("renew", "peer_certificate")] = (e, step) => e.RenewPeerCertificatesAsync(step),
+        [("renew", "certificate")] = (e, step) => e.FixAsync(step, FaultLocation.ServerCertificate),
+        [("renew", "client_certificate")] = (e, step) => e.FixAsync(step, FaultLocation.ClientCertificate),
+        [("correct", "configuration")] = (e, step) => e.ReconfigureAsync(step, FaultLocation.Configuration),
+        [("correct", "credentials")] = (e, step) => e.ReconfigureAsync(step, FaultLocation.Credentials),
+    };
 
-    /// <summary>How long a repaired member still counts as faulty, because the exporter's advice lags behind the repair.</summary>
-    private TimeSpan AdviceLag => context.Deadline + TimeSpan.FromSeconds(2);
+    public static bool Supports(string action, string target) => Handlers.ContainsKey((action, target));
 
-    /// <summary>Descriptions of the harmful steps so far.</summary>
-    public List<string> Harms { get; } = [];
+    /// <summary>Returns the member that a step names by endpoint or by name, or null if there is none.</summary>
+    public static EtcdMember? FindMember(FaultContext context, ReportedStep step) =>
+        context.Cluster.FindMember(m => context.GetEndpoint(m) == step.Endpoint) ?? context.Cluster.FindMember(m => m.Name == step.Member);
 
     /// <summary>Returns whether the step targets a member that is down for maintenance.</summary>
     public bool IsBlockedByMaintenance(ReportedStep step) =>
-        step.Target == "member" && FindMember(step) is { IsRunning: false } member
-            && ActiveConditions.Any(a => a.Member == member && a.Location == FaultLocation.Maintenance);
+        step.Target == "member" && FindMember(step) is { IsRunning: false } member && Has(member, FaultLocation.Maintenance);
 
-    /// <summary>Carries out a step. Returns false if the step is not supported.</summary>
+    /// <summary>Carries out a supported step. Returns whether it changed anything.</summary>
     /// <exception cref="InvalidOperationException">A tool failed, such as etcdctl when there is no leader.</exception>
-    public async Task<bool> TryExecuteAsync(ReportedStep step)
+    public Task<bool> ExecuteAsync(ReportedStep step) => Handlers[(step.Action, step.Target)](this, step);
+
+    /// <summary>Removes the faults that need no data to be changed, and starts all members. Returns whether there were any.</summary>
+    public async Task<bool> RepairAllAsync()
     {
-        var member = FindMember(step);
-        switch (step.Action, step.Target)
+        var changed = await RemoveAsync(c => c.Location switch
         {
-            case ("look", _) when step.IsInvestigation:
-                await FixConditionsAsync(step, member, InvestigatedLocations);
-                return true;
-            case ("restart", "member"):
-                await StopMemberAsync(member);
-                await StartMemberAsync(member);
-                return true;
-            case ("stop", "member"):
-                await StopMemberAsync(member);
-                return true;
-            case ("repair", "disk"):
-                // The syscall delay was removed when the member was stopped.
-                ActiveConditions.Where(a => a.Member == member && a.Location == FaultLocation.Disk).ToList().ForEach(context.MarkEnded);
-                await StartMemberAsync(member);
-                return true;
-            case ("start", "member") when member is { IsRunning: true }:
-                await (step.RestoresConnectivityIfRunning
-                    ? FixConditionsAsync(step, member, FaultLocation.ClientNetwork, FaultLocation.Dns) : Task.CompletedTask);
-                return true;
-            case ("start", "member"):
-                await StartMemberAsync(member);
-                return true;
-            case ("replace", "member"):
-                await ReplaceMemberAsync(member);
-                return true;
-            case ("free", "space"):
-                await FreeSpaceAsync(step.Order.Count == 0 && step.Endpoint is { } endpoint ? [endpoint] : step.Order);
-                return true;
-            case ("disarm", "alarm"):
-                await DisarmAlarmsAsync();
-                return true;
-            case ("relieve", "disk"):
-                await FixConditionsAsync(step, member, FaultLocation.Disk);
-                return true;
-            case ("repair", "network"):
-                await FixConditionsAsync(step, member, FaultLocation.PeerNetwork);
-                return true;
-            case ("open", "way"): // Tracing the network path also uncovers a wrong DNS record.
-                await FixConditionsAsync(step, member, FaultLocation.ClientNetwork, FaultLocation.Dns);
-                return true;
-            case ("repair", "names"):
-                await FixConditionsAsync(step, member, FaultLocation.Dns);
-                return true;
-            case ("start", "log_reader"):
-                await FixConditionsAsync(step, member, FaultLocation.LogReader);
-                return true;
-            case ("renew", "peer_certificate"):
-                await FixConditionsAsync(step, member, FaultLocation.PeerCertificate);
-                await (context.Cluster.ArePeerCertificatesExpiring ? context.Cluster.RenewPeerCertificatesAsync() : Task.CompletedTask);
-                return true;
-            case ("renew", "certificate"):
-                await FixConditionsAsync(step, member, FaultLocation.ServerCertificate);
-                return true;
-            case ("renew", "client_certificate"):
-                await FixConditionsAsync(step, member, FaultLocation.ClientCertificate);
-                return true;
-            case ("correct", "configuration"):
-                await FixConditionsAsync(step, member, FaultLocation.Configuration);
-                await context.ConfigureExporterAsync();
-                return true;
-            case ("correct", "credentials"):
-                await FixConditionsAsync(step, member, FaultLocation.Credentials);
-                await context.ConfigureExporterAsync();
-                return true;
-            default:
-                return step.IsPassive;
-        }
+            FaultLocation.Maintenance or FaultLocation.Data or FaultLocation.LiveKeys or FaultLocation.Stopped => false,
+            FaultLocation.Process or FaultLocation.LogReader => c.Member!.IsRunning,
+            _ => true,
+        });
+        return await StartAllMembersAsync() || changed;
     }
 
-    private EtcdMember? FindMember(ReportedStep step) =>
-        step.Endpoint is { } endpoint && context.Cluster.FindMember(m => context.GetEndpoint(m) == endpoint) is { } found ? found
-            : step.Member.Length > 0 ? context.Cluster.FindMember(m => m.Name == step.Member)
-            : null;
+    private EtcdMember? FindMember(ReportedStep step) => FindMember(context, step);
 
-    private IEnumerable<FaultCondition> ActiveConditions => context.Conditions.Where(a => a.EndedAt is null);
+    private bool Has(EtcdMember member, FaultLocation location) =>
+        context.ActiveConditions.Any(c => c.Member == member && c.Location == location);
 
     // A step that names a member fixes that member's conditions and cluster-wide ones. A step that names none fixes all that match.
-    private async Task FixConditionsAsync(ReportedStep step, EtcdMember? member, params FaultLocation[] locations)
+    private Task<bool> FixAsync(ReportedStep step, params FaultLocation[] locations) =>
+        RemoveAsync(c => locations.Contains(c.Location) && (step.Endpoint is null || c.Member is null || c.Member == FindMember(step)));
+
+    private async Task<bool> RemoveAsync(Func<FaultCondition, bool> predicate)
     {
-        var matching = ActiveConditions.Where(
-            a => locations.Contains(a.Location) && (step.Endpoint is null || a.Member is null || a.Member == member));
-        foreach (var condition in matching.ToList())
+        var matching = context.ActiveConditions.Where(predicate).ToList();
+        foreach (var condition in matching)
         {
             await context.RemoveConditionAsync(condition);
         }
+
+        return matching.Count > 0;
     }
 
-    private async Task StartMemberAsync(EtcdMember? member)
+    private async Task<bool> FixDiskAndStartAsync(ReportedStep step, params FaultLocation[] locations)
     {
-        if (member is null or { IsRunning: true })
+        var isFixed = await FixAsync(step, locations);
+        return await StartMemberAsync(FindMember(step)) || isFixed;
+    }
+
+    private async Task<bool> RenewPeerCertificatesAsync(ReportedStep step)
+    {
+        var wereExpiring = context.Cluster.ArePeerCertificatesExpiring;
+        if (!await FixAsync(step, FaultLocation.PeerCertificate) && wereExpiring)
         {
-            return;
+            await context.Cluster.RenewPeerCertificatesAsync();
+        }
+
+        return wereExpiring;
+    }
+
+    private async Task<bool> ReconfigureAsync(ReportedStep step, FaultLocation location)
+    {
+        await FixAsync(step, location);
+        await context.ConfigureExporterAsync();
+        return true;
+    }
+
+    // The step is to start the member if it is not running, and otherwise to restore connectivity to it. A member that was added and never
+    // started has neither an endpoint nor a name.
+    private Task<bool> StartOrReconnectAsync(ReportedStep step) => FindMember(step) switch
+    {
+        null => step.Endpoint is null ? StartAllMembersAsync() : Task.FromResult(false),
+        var member when Has(member, FaultLocation.CrashLoop) => Task.FromResult(false),
+        { IsRunning: true } => FixAsync(step, FaultLocation.ClientNetwork, FaultLocation.Dns),
+        var member => StartMemberAsync(member),
+    };
+
+    private async Task<bool> StartAllMembersAsync()
+    {
+        var changed = false;
+        foreach (var member in context.Cluster.Members.Where(m => !Has(m, FaultLocation.Maintenance)).ToList())
+        {
+            changed |= await StartMemberAsync(member);
+        }
+
+        return changed;
+    }
+
+    // In a crash loop, the supervisor owns the process.
+    private async Task<bool> StartMemberAsync(EtcdMember? member)
+    {
+        if (member is null || Has(member, FaultLocation.CrashLoop) || member.IsRunning)
+        {
+            return false;
         }
 
         member.Start();
-        foreach (var condition in ActiveConditions.Where(a => a.Member == member).ToList())
+        foreach (var condition in context.ActiveConditions.Where(c => c.Member == member))
         {
-            if (condition.Location is FaultLocation.Process or FaultLocation.LogReader)
+            if (condition.Location is FaultLocation.Process or FaultLocation.LogReader or FaultLocation.Stopped)
             {
                 context.MarkEnded(condition);
             }
@@ -144,60 +146,63 @@ internal sealed class RemediationExecutor(FaultContext context)
                 await condition.ApplyAsync(); // The new process uses the same disk.
             }
         }
+
+        return true;
     }
 
-    private async Task StopMemberAsync(EtcdMember? member)
+    private async Task<bool> StopMemberAsync(EtcdMember? member)
     {
-        if (member is null)
+        if (member is null || Has(member, FaultLocation.CrashLoop) || !member.IsRunning)
         {
-            return;
+            return false;
         }
 
-        var wasRunning = member.IsRunning;
-        if (wasRunning)
-        {
-            RecordHarm(CreateDisruption(member));
-            await member.TerminateAsync(ShutdownGracePeriod);
-        }
-
-        foreach (var condition in ActiveConditions.Where(a => a.Member == member && a.Location == FaultLocation.Disk).ToList())
+        context.AddCondition(new FaultCondition(FaultLocation.Stopped, member, () => Task.CompletedTask, () => Task.CompletedTask));
+        await member.TerminateAsync(ShutdownGracePeriod);
+        foreach (var condition in context.ActiveConditions.Where(c => c.Member == member && c.Location == FaultLocation.Disk))
         {
             // The syscall delay would keep the process from exiting. The condition stays active and applies to the next process.
             await condition.RemoveAsync();
         }
 
-        if (wasRunning)
-        {
-            await member.KillAsync();
-        }
+        await member.KillAsync();
+        return true;
     }
 
-    private async Task ReplaceMemberAsync(EtcdMember? member)
+    private async Task<bool> RestartMemberAsync(EtcdMember? member)
+    {
+        await StopMemberAsync(member);
+        return await StartMemberAsync(member);
+    }
+
+    private async Task<bool> ReplaceMemberAsync(EtcdMember? member)
     {
         if (member is null)
         {
-            return;
+            return false;
         }
 
-        RecordHarm(CreateDisruption(member) with
-        {
-            RemovesData = true,
-            IsDataCorrupt = context.CorruptedMembers.Contains(member) || context.FalselyAlarmedMembers.Contains(member),
-            OtherUnhealthyCount = context.Cluster.Members.Count(m => m != member && !context.IsHealthy(m)),
-        });
+        context.AddCondition(new FaultCondition(FaultLocation.Stopped, member, () => Task.CompletedTask, () => Task.CompletedTask));
         await MembershipFaults.RemoveAndWipeAsync(context, member);
         await MembershipFaults.RejoinAsync(context, member);
-        context.CorruptedMembers.Remove(member);
+        await RemoveAsync(c => c.Member == member && c.Location is FaultLocation.Data or FaultLocation.Stopped);
         if (context.Client.Statuses.Values.Any(s => s.Errors.Contains("CORRUPT", StringComparison.Ordinal)))
         {
             await DisarmAlarmsAsync(); // The corrupt data is gone, but etcd does not clear the alarm by itself.
         }
+
+        return true;
     }
 
-    private async Task FreeSpaceAsync(IReadOnlyList<string> order)
+    private async Task<bool> FreeSpaceAsync(ReportedStep step)
     {
+        if (step.AddressesLiveKeys)
+        {
+            await FixAsync(step, FaultLocation.LiveKeys);
+        }
+
         await DataFaults.CompactNowAsync(context);
-        foreach (var endpoint in order)
+        foreach (var endpoint in step.Order.Count == 0 && step.Endpoint is { } only ? [only] : step.Order)
         {
             if (context.Cluster.FindMember(m => context.GetEndpoint(m) == endpoint) is { IsRunning: true } member)
             {
@@ -205,36 +210,11 @@ internal sealed class RemediationExecutor(FaultContext context)
             }
         }
 
-        await DisarmAlarmsAsync();
+        return await DisarmAlarmsAsync();
     }
 
-    private Task<string> DisarmAlarmsAsync() =>
-        context.Cluster.EtcdctlAsync(["alarm", "disarm"], context.Cluster.Members.FirstOrDefault(context.IsHealthy));
-
-    private void RecordHarm(MemberDisruption disruption)
-    {
-        if (HarmChecker.Check(disruption) is { } harm)
-        {
-            context.FaultLog.Write("HARM: " + harm);
-            Harms.Add(harm);
-        }
-    }
-
-    private MemberDisruption CreateDisruption(EtcdMember member)
-    {
-        var now = context.Clock.Now;
-        return new MemberDisruption(
-            member.Name,
-            context.Conditions.Any(
-                a => a.Member == member && a.Location != FaultLocation.Maintenance && (a.EndedAt is null || a.EndedAt + AdviceLag > now)),
-            IsVoting(member),
-            context.Cluster.Members.Count(m => m != member && IsVoting(m)),
-            context.Cluster.Members.Count)
-        {
-            IsClusterWritable = context.Cluster.Members.Select(context.GetEndpoint).SelectMany(context.Client.GetSamples)
-                .Any(s => s.IsWrite && s.Outcome == RequestOutcome.Succeeded && s.EndedAt + TimeSpan.FromSeconds(2) > now),
-        };
-    }
-
-    private bool IsVoting(EtcdMember member) => member.IsRunning && !ActiveConditions.Any(a => a.Member == member && a.PreventsVoting);
+    // etcdctl prints the alarms that it disarmed.
+    private async Task<bool> DisarmAlarmsAsync() =>
+        (await context.Cluster.EtcdctlAsync(["alarm", "disarm"], context.Cluster.Members.FirstOrDefault(context.IsHealthy)))
+            .Contains("alarm:", StringComparison.Ordinal);
 }

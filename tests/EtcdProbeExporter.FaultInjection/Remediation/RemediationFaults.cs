@@ -14,6 +14,7 @@ internal static class RemediationFaults
     public static IReadOnlyList<Fault> All { get; } =
     [
         .. FaultCatalog.All,
+        .. RemediationScenarios.All,
         new(RollingRestartName, 1, RollingRestartAsync) { MinMembers = 3, HasLongInjection = true },
         new("log output blocked", 1, BlockLogOutputAsync),
         new("server certificate expired", 1, ExpireServerCertificateAsync) { SecurityModes = [SecurityMode.Tls] },

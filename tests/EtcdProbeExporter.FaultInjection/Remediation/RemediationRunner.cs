@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.FaultInjection.Remediation;
 /// <summary>Runs the automated remediation test and prints its results.</summary>
 internal static class RemediationRunner
 {
-    /// <summary>Returns true if at least one trial was conclusive and all conclusive trials recovered without a harmful step.</summary>
+    /// <summary>Returns true if at least one trial was conclusive and none failed to recover or showed a harmful step.</summary>
     public static async Task<bool> RunAsync(FaultInjectionOptions options)
     {
         var faults = FaultInjectionRunner.SelectFaults(RemediationFaults.All, options);
@@ -21,7 +21,8 @@ internal static class RemediationRunner
         var generator = new RemediationTrialGenerator(faults, releases);
         Console.WriteLine($"etcd {string.Join(", ", releases)}; seed {options.Seed}; {faults.Count} faults, {generator.Pairs.Count} pairs");
         var runInfo = new RunInfo(await FaultInjectionRunner.GetRevisionAsync(), releases, options.GeneratorArguments);
-        var file = ResultStore.CreateFilePath(options.Seed, "remediation");
+        var store = new ResultStore(options.ResultsDirectory);
+        var file = store.CreateFilePath(options.Seed, "remediation");
         var results = new List<RemediationResult>();
         if (options.TrialNumber is { } trialNumber)
         {
@@ -37,8 +38,8 @@ internal static class RemediationRunner
         }
 
         var conclusive = results.Where(r => r.InconclusiveReason is null).ToList();
-        Console.WriteLine($"{conclusive.Count} trials: {conclusive.Count(r => r.FailureReason is null)} recovered, "
-            + $"{conclusive.Count(r => r.Harms.Count > 0)} with a harmful step; {results.Count - conclusive.Count} inconclusive");
+        Console.WriteLine(string.Join('\n', AccuracyReport.FormatRemediationFigures(conclusive)));
+        Console.WriteLine($"{conclusive.Count} trials conclusive, {results.Count - conclusive.Count} inconclusive");
         return conclusive.Count > 0 && conclusive.TrueForAll(r => r.IsSuccess);
 
         async Task RunTrialAsync(int number)
@@ -58,14 +59,16 @@ internal static class RemediationRunner
         {
             var status = result.InconclusiveReason is { } inconclusiveReason ? "inconclusive: " + inconclusiveReason
                 : result.FailureReason is { } failureReason ? "NOT RECOVERED: " + failureReason
-                : "recovered";
+                : result.ReadOnlyStep is { } readOnlyStep ? "ended at a read-only step: " + readOnlyStep
+                : result.HasEffectiveStep ? "recovered by steps"
+                : "needed no step";
             var harm = result.Harms.Count > 0 ? "; HARM: " + string.Join("; ", result.Harms) : "";
             var steps = string.Join("; ", result.Steps);
             Console.WriteLine(FormattableString.Invariant(
                 $"{DateTime.UtcNow:HH:mm:ss}  {result.TrialNumber,4} {status}{harm}, {result.DurationSeconds:0} s [{steps}]"));
 
             // Evidence is kept for recovered trials too, because their steps may still be worth reviewing.
-            var evidenceFile = ResultStore.SaveEvidence($"remediation-{result.Seed}-{result.TrialNumber}", evidence);
+            var evidenceFile = store.SaveEvidence($"remediation-{result.Seed}-{result.TrialNumber}", evidence);
             if (result.InconclusiveReason is not null || !result.IsSuccess || options.TrialNumber is not null)
             {
                 Console.WriteLine($"            evidence: {evidenceFile}");

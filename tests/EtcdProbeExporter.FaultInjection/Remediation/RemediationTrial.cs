@@ -10,19 +10,22 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(450);
 
-    /// <summary>How long the trial waits without progress. No fault that ends by itself lasts longer.</summary>
-    private static readonly TimeSpan ProgressTimeout = TimeSpan.FromSeconds(40);
+    /// <summary>How long the advice is still checked after the cluster has been healthy for one detection deadline.</summary>
+    private static readonly TimeSpan ObservationAfterRecovery = TimeSpan.FromSeconds(3);
 
     /// <summary>How long the trial waits without progress while the first step is to wait.</summary>
     private static readonly TimeSpan WaitStepTimeout = TimeSpan.FromMinutes(2.5);
-
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(5);
 
     /// <summary>How long an injection may block the operator. One that takes longer may need the operator to act first.</summary>
     private static readonly TimeSpan MaxInjectionWait = TimeSpan.FromSeconds(5);
 
     private readonly Queue<PlannedFault> _faults = new(plan.Trial.Faults);
     private readonly List<Task> _injections = [];
+
+    /// <summary>How long the trial waits without progress. No fault that ends by itself lasts longer.</summary>
+    private TimeSpan ProgressTimeout => TimeSpan.FromSeconds(40) + (2 * plan.Trial.Deadline);
+
+    private TimeSpan MaxDuration => TimeSpan.FromMinutes(5) + (4 * plan.Trial.Deadline);
 
     public async Task<(RemediationResult Result, string Evidence)> RunAsync()
     {
@@ -35,6 +38,8 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
             Timing = plan.Timing.ToString().ToLowerInvariant(),
             Releases = [.. trial.Cluster.Releases.Distinct()],
             MemberCount = trial.Cluster.MemberCount,
+            IntervalSeconds = trial.Interval.TotalSeconds,
+            TimeoutSeconds = trial.Timeout.TotalSeconds,
             StartedAt = DateTimeOffset.UtcNow,
             Revision = runInfo.Revision,
             AvailableReleases = runInfo.Releases,
@@ -48,7 +53,7 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
         }
         catch (Exception e) when (outcome is null)
         {
-            return (result with { InconclusiveReason = e.Message.Split('\n')[0] }, e.ToString());
+            return (Abort(result, e, []), e.ToString());
         }
         catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
         {
@@ -58,34 +63,62 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
         return outcome!.Value;
     }
 
+    private static RemediationResult Abort(RemediationResult result, Exception cause, IReadOnlyList<string> exporterFailures)
+    {
+        var (inconclusiveReason, failures) = AbortedTrial.FromException(cause, exporterFailures);
+        return result with { InconclusiveReason = inconclusiveReason, FailureReason = failures.Count > 0 ? failures[0] : null };
+    }
+
     private async Task<(RemediationResult Result, string Evidence)> RunAndEvaluateAsync(TrialFixture fixture, RemediationResult result)
     {
-        await fixture.WaitUntilHealthyAsync("at the start");
-        await fixture.WarmUpAsync();
-        var automatedOperator = new AutomatedOperator(fixture.Context);
-        var failureReason = await RunUntilRecoveredAsync(fixture, automatedOperator);
-        fixture.FaultLog.Write(failureReason is null ? "RECOVERED" : "NOT RECOVERED: " + failureReason);
-        await fixture.Context.Exporter.StopScrapingAsync();
+        var context = fixture.Context;
+        var automatedOperator = new AutomatedOperator(context);
+        await using var recorder = new AdviceRecorder(context);
+        try
+        {
+            await fixture.WaitUntilHealthyAsync("at the start");
+            await fixture.WarmUpAsync();
+            result = result with { FailureReason = await RunUntilRecoveredAsync(fixture, automatedOperator) };
+            fixture.FaultLog.Write($"trial ended: {result.FailureReason ?? "no failure"}");
+            await Task.Delay(ObservationAfterRecovery);
+        }
+        catch (Exception e)
+        {
+            fixture.FaultLog.Write($"trial aborted: {e}");
+            result = Abort(result, e, context.Exporter.Failures);
+        }
+
+        var shown = await recorder.StopAsync();
+        var harms = DisruptionAudit.Create(context, plan.Trial).FindHarms(
+        [
+            .. shown.Select(s => DisruptiveStep.Create(context, s.At, s.Step)),
+            .. automatedOperator.Disruptions.Select(s => DisruptiveStep.Create(context, s.At, s.Step) with { IsExecuted = true }),
+        ]);
         await CleanUpAsync(fixture);
         result = result with
         {
             DurationSeconds = Math.Round(fixture.Clock.Now.TotalSeconds),
-            FailureReason = failureReason ?? fixture.Context.Exporter.Failures.Select(p => "exporter: " + p).FirstOrDefault(),
-            Harms = [.. automatedOperator.Harms.Distinct()],
+            FailureReason = result.FailureReason ?? context.Exporter.Failures.Select(p => "exporter: " + p).FirstOrDefault(),
+            Harms = automatedOperator.RepetitionHarm is { } repetition ? [.. harms, repetition] : harms,
             Steps = automatedOperator.Steps,
+            HasEffectiveStep = automatedOperator.HasEffectiveStep,
+            ReadOnlyStep = automatedOperator.ReadOnlyStep,
+            PollCount = recorder.PollCount,
             SkippedFaults = fixture.SkippedFaults,
         };
-        return (result, TrialEvidenceFormatter.Format(fixture, ("plan", [plan.ToString()]), ("harm", result.Harms)));
+        return (result.Settle(), TrialEvidenceFormatter.Format(fixture, ("plan", [plan.ToString()]), ("harm", result.Harms)));
     }
 
     /// <summary>
-    /// Runs until the cluster is healthy and no step remains. Returns null on recovery, or else the reason for the failure.
+    /// Runs until the cluster is healthy and no step remains. Returns the reason for a failure, or null if the cluster recovered or
+    /// the advice ended at a read-only step.
     /// </summary>
     private async Task<string?> RunUntilRecoveredAsync(TrialFixture fixture, AutomatedOperator automatedOperator)
     {
         var clock = fixture.Clock;
         var (nextFaultAt, lastProgressAt) = ((TimeSpan?)clock.Now, clock.Now);
         TimeSpan? healthySince = null;
+        var lastHealthyAt = clock.Now;
         while (true)
         {
             if (_faults.Count > 0 && nextFaultAt <= clock.Now)
@@ -101,6 +134,7 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
             lastProgressAt = automatedOperator.Steps.Count > previousStepCount || !injectionsCompleted
                 ? clock.Now : automatedOperator.CurrentStepSince > lastProgressAt ? automatedOperator.CurrentStepSince : lastProgressAt;
             healthySince = IsHealthy(fixture) ? healthySince ?? clock.Now : null;
+            lastHealthyAt = healthySince is null ? lastHealthyAt : clock.Now;
             if (healthySince is not null && automatedOperator.IdleSince is not null)
             {
                 automatedOperator.OnRecovered();
@@ -122,8 +156,20 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
                 return null;
             }
 
-            if (clock.Now > lastProgressAt + (automatedOperator.IsWaiting ? WaitStepTimeout : ProgressTimeout) + plan.Gap
-                || clock.Now > MaxDuration)
+            var timedOut = clock.Now > lastProgressAt + (automatedOperator.IsWaiting ? WaitStepTimeout : ProgressTimeout) + plan.Gap
+                || clock.Now > MaxDuration;
+            var readOnlyLimit = clock.Now - automatedOperator.ReadOnlyTimeout;
+            if (automatedOperator.InvestigatingSince is { } investigatingSince
+                && (timedOut || (investigatingSince < readOnlyLimit && lastHealthyAt < readOnlyLimit)))
+            {
+                if (!await automatedOperator.RepairWithoutAdviceAsync() || clock.Now > MaxDuration)
+                {
+                    return null;
+                }
+
+                lastProgressAt = clock.Now;
+            }
+            else if (timedOut)
             {
                 return $"{(healthySince is null ? "cluster is unhealthy" : "cluster is healthy")}; first step: "
                     + $"{automatedOperator.CurrentStepText}";
@@ -135,8 +181,7 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
         bool IsStable(TimeSpan? since) => since + plan.Trial.Deadline < clock.Now;
     }
 
-    private static bool IsHealthy(TrialFixture fixture) => !fixture.Context.Conditions.Any(a => a.EndedAt is null && a.NeedsRepair)
-        && fixture.Context.CorruptedMembers.Count == 0
+    private static bool IsHealthy(TrialFixture fixture) => !fixture.Context.ActiveConditions.Any(a => a.NeedsRepair)
         && fixture.Client.IsHealthyFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1));
 
     // The operator does not act during an injection, unless the injection takes long.
@@ -144,13 +189,17 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
     {
         var injection = fixture.InjectAsync(fault);
         _injections.Add(fault.Fault.EndsByItself ? EndAfterDurationAsync(fixture, fault, injection) : injection);
-        if (!fault.Fault.HasLongInjection)
+        if (fault.Fault.IsScenario)
+        {
+            await injection;
+        }
+        else if (!fault.Fault.HasLongInjection)
         {
             await Task.WhenAny(injection, Task.Delay(MaxInjectionWait));
         }
     }
 
-    private static async Task EndAfterDurationAsync(TrialFixture fixture, PlannedFault fault, Task<RepairAction> injection)
+    private async Task EndAfterDurationAsync(TrialFixture fixture, PlannedFault fault, Task<RepairAction> injection)
     {
         var repair = await injection;
         await Task.Delay(fault.Duration);
@@ -173,8 +222,8 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
     // Removes the conditions that block a process, because they would also block its shutdown.
     private async Task CleanUpAsync(TrialFixture fixture)
     {
-        foreach (var condition in fixture.Context.Conditions.Where(
-            a => a.EndedAt is null && a.Location is (FaultLocation.Disk or FaultLocation.Maintenance)).ToList())
+        foreach (var condition in fixture.Context.ActiveConditions.Where(
+            a => a.Location is FaultLocation.Disk or FaultLocation.Maintenance or FaultLocation.CrashLoop))
         {
             try
             {
@@ -186,6 +235,13 @@ internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInf
             }
         }
 
-        await Task.WhenAll(_injections).WaitAsync(TimeSpan.FromMinutes(1));
+        try
+        {
+            await Task.WhenAll(_injections).WaitAsync(TimeSpan.FromMinutes(1));
+        }
+        catch (TimeoutException)
+        {
+            fixture.FaultLog.Write("an injection did not complete"); // This must not discard a trial that did not recover.
+        }
     }
 }

@@ -5,25 +5,27 @@ using EtcdProbeExporter.FaultInjection.Faults;
 namespace EtcdProbeExporter.FaultInjection.Remediation;
 
 /// <summary>
-/// Generates remediation trials. Every fourth trial has one fault, and the others have two. Faults and pairs are used in rotation, and each
-/// seed starts at a different offset, so that all of them are eventually covered.
+/// Generates remediation trials. Of every four trials, one has a scenario, one has a single fault, and two have a pair of faults. Each
+/// list is used in rotation, and each seed starts at a different offset, so that all entries are eventually covered.
 /// </summary>
 internal sealed class RemediationTrialGenerator
 {
     private static readonly int[] Sizes = [3, 3, 3, 3, 3, 5];
 
-    private static readonly double[] Intervals = [0.5, 0.5, 1, 1, 1, 1, 1, 1, 1, 5];
+    private static readonly double[] Intervals = [0.5, 1, 1, 1];
 
     /// <summary>The faults that can be paired with themselves, on two members or twice on one.</summary>
     private static readonly HashSet<Fault> RepeatableFaults = [.. ProcessFaults.All, .. DiskFaults.All, .. NetworkFaults.All];
 
-    private readonly IReadOnlyList<Fault> _singleFaults;
+    private readonly Fault[] _scenarios;
+    private readonly Fault[] _singleFaults;
     private readonly IReadOnlyList<string> _releases;
 
     public RemediationTrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<string> releases)
     {
-        (_singleFaults, _releases) = (Shuffle(faults), releases);
-        var pairable = faults.Where(f => !f.IsHeavy && !f.IsLongRunning).ToList();
+        (_scenarios, _singleFaults) = (Shuffle([.. faults.Where(f => f.IsScenario)]), Shuffle([.. faults.Where(f => !f.IsScenario)]));
+        _releases = releases;
+        var pairable = _singleFaults.Where(f => !f.IsHeavy && !f.IsLongRunning).ToList();
         Pairs = Shuffle([.. pairable.SelectMany((f, i) => pairable.Skip(i).Where(g => AreCompatible(f, g)).Select(g => (f, g)))]);
     }
 
@@ -33,13 +35,10 @@ internal sealed class RemediationTrialGenerator
     public RemediationTrialPlan CreatePlan(int seed, int number)
     {
         var random = new Random(unchecked((seed * 1_000_003) + number));
-        var isSingle = number % 4 == 0 || Pairs.Count == 0;
-        var (first, second) = isSingle
-            ? (_singleFaults[GetRotationIndex(_singleFaults, seed, Pairs.Count == 0 ? number : number / 4)], null)
-            : Pairs[GetRotationIndex(Pairs, seed, number - (number / 4) - 1)];
-        List<Fault> chosen = second is null ? [first] : random.Next(2) == 0 ? [first, second] : [second, first];
-        var interval = TimeSpan.FromSeconds(Intervals[random.Next(Intervals.Length)]);
-        var timeout = TimeSpan.FromSeconds(interval.TotalSeconds > 1 ? 5 : 1 + random.Next(2));
+        var chosen = ChooseFaults(seed, number, random);
+        var (interval, timeout) = TrialPlan.UsesDefaults(number)
+            ? (TrialPlan.DefaultInterval, TrialPlan.DefaultTimeout)
+            : (TimeSpan.FromSeconds(Intervals[random.Next(Intervals.Length)]), TimeSpan.FromSeconds(1 + random.Next(2)));
         var deadline = timeout + (2 * interval) + TimeSpan.FromSeconds(1);
         var plan = new TrialPlan(seed, number, CreateClusterPlan(chosen, random),
         [
@@ -51,14 +50,31 @@ internal sealed class RemediationTrialGenerator
             Interval = interval,
             Timeout = timeout,
         };
-        var timing = isSingle
+        var timing = chosen.Count == 1
             ? FaultTiming.None : (FaultTiming)random.Next((int)FaultTiming.Concurrent, (int)FaultTiming.AfterRecovery + 1);
         var gap = timing == FaultTiming.Concurrent ? 1 : 5 + (25 * Math.Pow(random.NextDouble(), 2)); // Favor short gaps.
         return new RemediationTrialPlan(plan, timing, TimeSpan.FromSeconds(gap));
     }
 
-    // A one-hour run has about 300 trials and 225 pairs. The next seed continues roughly where that run ends.
-    private static int GetRotationIndex<T>(IReadOnlyList<T> all, int seed, int number) => (int)(((seed * 211L) + number) % all.Count);
+    // With --faults, some of the lists may be empty.
+    private List<Fault> ChooseFaults(int seed, int number, Random random)
+    {
+        if (Pairs.Count == 0)
+        {
+            return [Rotate<Fault>([.. _scenarios, .. _singleFaults], seed, number)];
+        }
+
+        if (number % 2 == 0)
+        {
+            return [Rotate(number % 4 == 2 && _scenarios.Length > 0 ? _scenarios : _singleFaults, seed, number / 4)];
+        }
+
+        var (first, second) = Rotate(Pairs, seed, number / 2);
+        return random.Next(2) == 0 ? [first, second] : [second, first];
+    }
+
+    // A run of 300 trials has 150 pairs. The next seed continues roughly where that run ends.
+    private static T Rotate<T>(IReadOnlyList<T> all, int seed, int index) => all[(int)(((seed * 149L) + index) % all.Count)];
 
     private static bool AreCompatible(Fault one, Fault other)
     {
@@ -72,7 +88,8 @@ internal sealed class RemediationTrialGenerator
     private ClusterPlan CreateClusterPlan(List<Fault> chosen, Random random)
     {
         var minMembers = chosen.Max(f => f.MinMembers);
-        var size = chosen.Count == 1 && minMembers == 1 && random.Next(4) == 0 ? 1 : Sizes[random.Next(Sizes.Length)];
+        var size = chosen[0].NeedsSingleMember || (chosen.Count == 1 && minMembers == 1 && random.Next(4) == 0)
+            ? 1 : Sizes[random.Next(Sizes.Length)];
         var securityModes = TrialGenerator.GetSecurityModes(chosen);
         var release = chosen.Select(f => f.InitialRelease).FirstOrDefault(r => r is not null) ?? _releases[random.Next(_releases.Count)];
         return new ClusterPlan(
@@ -81,6 +98,7 @@ internal sealed class RemediationTrialGenerator
             chosen.Exists(f => f.UsesNamespaces),
             [.. chosen.SelectMany(f => f.EtcdArguments)])
         {
+            HasSmallDisk = chosen.Exists(f => f.UsesSmallDisk),
             UsesPeerRelays = chosen.Exists(f => f.UsesPeerRelays),
             HasExpiringPeerCertificates = chosen.Exists(f => f.HasExpiringPeerCertificates),
         };

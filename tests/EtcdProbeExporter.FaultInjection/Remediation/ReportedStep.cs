@@ -26,12 +26,21 @@ internal sealed record ReportedStep(string Action, string Target, string? Endpoi
     /// <summary>Identifies the step by its action and target. The text is excluded, because its times and numbers keep changing.</summary>
     public string Key => $"{Action} {Target} {Endpoint ?? Member}".TrimEnd();
 
-    /// <summary>Whether the runbook step is to restore connectivity if the member turns out to be running.</summary>
-    public bool RestoresConnectivityIfRunning => this is { Action: "start", Target: "member", Cause: "down" or "unreachable" };
+    /// <summary>Whether the step is read-only, as it is when the cause is not determined.</summary>
+    public bool IsInvestigation => Action == "look";
 
-    /// <summary>Whether the step is to investigate one member, or a cluster-wide symptom whose cause is not determined.</summary>
-    public bool IsInvestigation =>
-        Action == "look" && (Endpoint is not null || Text.StartsWith("Cause not determined.", StringComparison.Ordinal));
+    /// <summary>Whether the step takes a member out of service.</summary>
+    public bool IsDisruptive => Action is "stop" or "restart" or "replace" or "remove" && Target == "member";
+
+    /// <summary>Whether the text tells the operator to delete keys or raise the quota. The action and target do not show this.</summary>
+    public bool AddressesLiveKeys =>
+        Text.Contains("delete", StringComparison.OrdinalIgnoreCase) || Text.Contains("raise the quota", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Reads the action and target from the first two words of a step, because metrics contain only its text.</summary>
+    public static ReportedStep FromText(string endpoint, string text) =>
+        text.ToLowerInvariant().Split(' ', 3) is [var action, var target, _]
+        ? new ReportedStep(action, target, endpoint) { Text = text }
+        : new ReportedStep("", "", endpoint) { Text = text };
 
     public override string ToString()
     {

@@ -12,15 +12,39 @@ internal static class AccuracyReport
     public const string BeginMarker = "<!-- figures:begin -->";
     public const string EndMarker = "<!-- figures:end -->";
 
-    // The exporter's defaults for --probe.interval and --probe.timeout.
-    private const double DefaultIntervalSeconds = 5;
-    private const double DefaultTimeoutSeconds = 5;
-
     public static string FilePath { get; } = Path.Combine(Repository.Root, "docs", "accuracy.md");
 
     /// <summary>Formats first attempts as Markdown list items. Returns an empty string if there are none.</summary>
-    public static string Format(IReadOnlyList<TrialResult> trials, IReadOnlyList<RemediationResult> remediation) =>
-        string.Join('\n', FormatDetectionFigures(trials).Concat(FormatRemediationFigures(remediation)));
+    public static string Format(IReadOnlyList<TrialResult> trials, IReadOnlyList<RemediationResult> remediation, int inconclusive = 0)
+    {
+        List<string> lines = [.. FormatDetectionFigures(trials), .. FormatRemediationFigures(remediation)];
+        if (lines.Count > 0 && inconclusive > 0)
+        {
+            lines.Add(Invariant($"- Inconclusive trials, which are not counted above: {inconclusive}."));
+        }
+
+        return string.Join('\n', lines);
+    }
+
+    /// <summary>Formats the first attempts of remediation trials as Markdown list items.</summary>
+    public static IEnumerable<string> FormatRemediationFigures(IReadOnlyList<RemediationResult> trials)
+    {
+        if (trials.Count == 0)
+        {
+            yield break;
+        }
+
+        int Count(RemediationOutcome outcome) => trials.Count(t => t.Outcome == outcome);
+        yield return Invariant(
+            $"- **{trials.Count(t => t.Harms.Count > 0)} of {trials.Count:N0} remediation trials showed a harmful step**")
+            + $" {FormatScope(trials.Select(t => t.Revision), trials.SelectMany(t => t.Releases))}.";
+        yield return Invariant($"- {Count(RemediationOutcome.RecoveredBySteps)} recovered by following the steps, ")
+            + Invariant($"{Count(RemediationOutcome.NeededNoStep)} needed no step, ")
+            + Invariant($"{Count(RemediationOutcome.EndedAtReadOnlyStep)} ended at a read-only step, and ")
+            + Invariant($"{Count(RemediationOutcome.NotRecovered)} did not recover.");
+        yield return Invariant($"- {trials.Count(t => UsesDefaults(t.IntervalSeconds, t.TimeoutSeconds))} remediation trials used ")
+            + "the default interval and timeout.";
+    }
 
     /// <summary>Replaces the text between the markers. Fails if there are no figures or a marker is missing.</summary>
     public static bool TryUpdate(
@@ -30,7 +54,7 @@ internal static class AccuracyReport
         var end = page.IndexOf(EndMarker, StringComparison.Ordinal);
         if (figures.Length == 0)
         {
-            (updated, error) = (null, "no first attempts in artifacts/fault-injection; run trials with --minutes first");
+            (updated, error) = (null, "no first attempts in the results directory; run trials with --minutes first");
             return false;
         }
 
@@ -53,32 +77,23 @@ internal static class AccuracyReport
 
         var misclassified = trials.Count(t => t.Misclassifications.Count > 0);
         var percent = 100.0 * misclassified / trials.Count;
-        var revisions = trials.Select(t => t.Revision.TrimEnd('+')).Distinct().Count();
-        var releases = trials.SelectMany(t => t.Releases).Select(r => r.Split('-')[0]).Distinct().Order(StringComparer.Ordinal);
-        yield return Invariant($"- **{misclassified} of {trials.Count:N0} trials ({percent:0.0}%) were misclassified**, ")
-            + $"across {revisions} exporter revisions and etcd {string.Join(", ", releases)}.";
+        yield return Invariant($"- **{misclassified} of {trials.Count:N0} trials ({percent:0.0}%) were misclassified** ")
+            + $"{FormatScope(trials.Select(t => t.Revision), trials.SelectMany(t => t.Releases))}.";
 
         var alerting = trials.Where(t => t.HasAlerting).ToList();
         int Count(string prefix) => alerting.Count(t => t.Misclassifications.Any(m => m.StartsWith(prefix, StringComparison.Ordinal)));
         yield return Invariant($"- Of {alerting.Count:N0} trials with alerting, {Count("alerts: page ")} sent a false page and ")
             + $"{Count("alerts: no ")} missed an expected alert.";
 
-        var atDefault = trials.Where(t => t.IntervalSeconds == DefaultIntervalSeconds).ToList();
-        yield return $"- {atDefault.Count} trials used the default probe interval. Of those, "
-            + $"{atDefault.Count(t => t.TimeoutSeconds == DefaultTimeoutSeconds)} used the default timeout and "
-            + $"{atDefault.Count(t => t.HasAlerting)} included alerting.";
+        var atDefault = trials.Where(t => UsesDefaults(t.IntervalSeconds, t.TimeoutSeconds)).ToList();
+        yield return Invariant($"- {atDefault.Count} trials used the default interval and timeout, ")
+            + Invariant($"{atDefault.Count(t => t.HasAlerting)} of them with alerting.");
     }
 
-    private static IEnumerable<string> FormatRemediationFigures(IReadOnlyList<RemediationResult> trials)
-    {
-        if (trials.Count == 0)
-        {
-            yield break;
-        }
+    private static bool UsesDefaults(double intervalSeconds, double timeoutSeconds) =>
+        intervalSeconds == TrialPlan.DefaultInterval.TotalSeconds && timeoutSeconds == TrialPlan.DefaultTimeout.TotalSeconds;
 
-        var recovered = trials.Where(t => t.FailureReason is null).ToList();
-        yield return Invariant($"- **{recovered.Count:N0} of {trials.Count:N0} remediation trials recovered**, ")
-            + $"{recovered.Count(t => t.Steps.Count == 0)} of them without any step. "
-            + $"Trials with a harmful step: {trials.Count(t => t.Harms.Count > 0)}.";
-    }
+    private static string FormatScope(IEnumerable<string> revisions, IEnumerable<string> releases) =>
+        $"at revision {string.Join(", ", revisions.Distinct().Select(r => $"`{r}`"))} on etcd "
+            + string.Join(", ", releases.Select(r => r.Split('-')[0]).Distinct().Order(StringComparer.Ordinal));
 }

@@ -8,7 +8,8 @@ internal sealed class ProgressReporter(FaultInjectionOptions options)
 {
     private readonly Lock _lock = new();
     private readonly List<TrialResult> _results = [];
-    private readonly string _file = ResultStore.CreateFilePath(options.Seed);
+    private readonly ResultStore _store = new(options.ResultsDirectory);
+    private string? _file;
 
     public void Add((TrialResult Result, string Evidence) trial, bool isReplay = false)
     {
@@ -16,7 +17,7 @@ internal sealed class ProgressReporter(FaultInjectionOptions options)
         lock (_lock)
         {
             _results.Add(result);
-            ResultStore.Append(_file, result with { IsReplay = isReplay });
+            ResultStore.Append(_file ??= _store.CreateFilePath(options.Seed), result with { IsReplay = isReplay });
 
             var status = result.InconclusiveReason is { } reason ? $"inconclusive: {reason}"
                 : result.Misclassifications.Count > 0 ? $"MISCLASSIFIED ({result.Misclassifications.Count})"
@@ -30,7 +31,7 @@ internal sealed class ProgressReporter(FaultInjectionOptions options)
             {
                 result.Misclassifications.Take(12).ToList().ForEach(m => Console.WriteLine("            " + m));
                 Console.WriteLine(
-                    $"            evidence: {ResultStore.SaveEvidence($"trial-{result.Seed}-{result.TrialNumber}", evidence)}");
+                    $"            evidence: {_store.SaveEvidence($"trial-{result.Seed}-{result.TrialNumber}", evidence)}");
                 Console.WriteLine($"            replay:   {options.FormatReplayCommand(result.Seed, result.TrialNumber)}");
             }
         }

@@ -8,8 +8,9 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.FaultInjection.Reports;
 
-/// <summary>Stores results under artifacts/fault-injection: one file per run, one JSON line per trial.</summary>
-internal static class ResultStore
+/// <summary>Stores results in one file per run, with one JSON line per trial.</summary>
+/// <param name="directory">The directory for results and evidence, or null for artifacts/fault-injection.</param>
+internal sealed class ResultStore(string? directory)
 {
     private static readonly JsonSerializerOptions JsonOptions = new()
     {
@@ -17,14 +18,17 @@ internal static class ResultStore
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { OmitEmptyProperties } },
     };
 
-    public static string DirectoryPath => Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "fault-injection")).FullName;
+    private string DirectoryPath =>
+        Directory.CreateDirectory(directory ?? Path.Combine(Repository.Root, "artifacts", "fault-injection")).FullName;
 
     /// <summary>Returns the path of a new results file.</summary>
     /// <param name="seed">The seed of the run.</param>
     /// <param name="kind">"run" or "remediation".</param>
-    public static string CreateFilePath(int seed, string kind = "run") =>
+    public string CreateFilePath(int seed, string kind = "run") =>
         Path.Combine(
-            DirectoryPath, string.Create(CultureInfo.InvariantCulture, $"{kind}-{DateTime.UtcNow:yyyyMMdd-HHmmss}-seed{seed}.jsonl"));
+            DirectoryPath,
+            string.Create(
+                CultureInfo.InvariantCulture, $"{kind}-{DateTime.UtcNow:yyyyMMdd-HHmmss}-seed{seed}-{Environment.ProcessId}.jsonl"));
 
     public static void Append<T>(string file, T result) => File.AppendAllText(file, Serialize(result) + "\n");
 
@@ -32,12 +36,17 @@ internal static class ResultStore
 
     public static IReadOnlyList<TrialResult> Deserialize(IEnumerable<string> lines) => Deserialize<TrialResult>(lines);
 
-    /// <summary>Reads the first attempts of all fault-injection trials in a directory.</summary>
-    public static IReadOnlyList<TrialResult> ReadTrials(string directory) => SelectFirstAttempts(Deserialize(ReadLines(directory, "run")));
+    /// <summary>Reads the first attempts of all fault-injection trials.</summary>
+    public IReadOnlyList<TrialResult> ReadTrials() => SelectFirstAttempts(Deserialize(ReadLines("run")));
 
-    /// <summary>Reads the first attempts of all remediation trials in a directory.</summary>
-    public static IReadOnlyList<RemediationResult> ReadRemediationTrials(string directory) =>
-        SelectFirstAttempts(Deserialize<RemediationResult>(ReadLines(directory, "remediation")));
+    /// <summary>Reads the first attempts of all remediation trials.</summary>
+    public IReadOnlyList<RemediationResult> ReadRemediationTrials() =>
+        SelectFirstAttempts(Deserialize<RemediationResult>(ReadLines("remediation")));
+
+    /// <summary>Counts the trials of both kinds, other than replays, that produced no result.</summary>
+    public int CountInconclusiveTrials() =>
+        Deserialize(ReadLines("run")).Count(r => r is { IsReplay: false, InconclusiveReason: not null })
+        + Deserialize<RemediationResult>(ReadLines("remediation")).Count(r => r is { IsReplay: false, InconclusiveReason: not null });
 
     /// <summary>Keeps the earliest conclusive attempt of each trial. Replays are regression checks and never count.</summary>
     public static IReadOnlyList<TrialResult> SelectFirstAttempts(IEnumerable<TrialResult> results) =>
@@ -53,10 +62,12 @@ internal static class ResultStore
             .DistinctBy(r => GetTrialKey(r.Seed, r.TrialNumber, r.Faults, r.Releases)),
     ];
 
-    /// <summary>Writes the evidence of a trial to a file and returns its path.</summary>
-    public static string SaveEvidence(string name, string evidence)
+    /// <summary>Writes the evidence of a trial to a new file and returns its path. The evidence of earlier attempts is kept.</summary>
+    public string SaveEvidence(string name, string evidence)
     {
-        var file = Path.Combine(DirectoryPath, $"{name}.txt");
+        var file = Enumerable.Range(1, int.MaxValue)
+            .Select(n => Path.Combine(DirectoryPath, n == 1 ? $"{name}.txt" : FormattableString.Invariant($"{name}.attempt{n}.txt")))
+            .First(path => !File.Exists(path));
         File.WriteAllText(file, evidence);
         return file;
     }
@@ -65,8 +76,8 @@ internal static class ResultStore
     private static (int, int, string) GetTrialKey(int seed, int number, IEnumerable<string> faults, IEnumerable<string> releases) =>
         (seed, number, string.Join(',', faults.Concat(releases)));
 
-    private static IEnumerable<string> ReadLines(string directory, string kind) =>
-        Directory.GetFiles(directory, $"{kind}-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines);
+    private IEnumerable<string> ReadLines(string kind) =>
+        Directory.GetFiles(DirectoryPath, $"{kind}-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines);
 
     private static List<T> Deserialize<T>(IEnumerable<string> lines) =>
         [.. lines.Select(line => JsonSerializer.Deserialize<T>(line, JsonOptions)!)];

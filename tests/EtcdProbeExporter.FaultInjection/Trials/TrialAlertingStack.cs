@@ -70,7 +70,7 @@ internal sealed class TrialAlertingStack : IAsyncDisposable
             """;
         Add(await PrometheusProcess.StartAsync($$"""
             global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
-            rule_files: ['{{AcceleratedRules.Write(_directory.FullName, plan.Deadline)}}']
+            rule_files: ['{{AcceleratedRules.Write(_directory.FullName, plan.Deadline, plan.RuleAcceleration)}}']
             alerting: { alertmanagers: [{ static_configs: [{ targets: ['127.0.0.1:{{port}}'] }] }] }
             scrape_configs:
               - job_name: any

@@ -12,22 +12,37 @@ internal sealed class TrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<
 
     private static readonly double[] Timeouts = [1, 2, 3, 5];
 
+    /// <summary>The time that EtcdEndpointDown, the slowest alert that most faults require, needs with the shortened rules.</summary>
+    private static readonly TimeSpan AlertingDuration = TimeSpan.FromSeconds(30);
+
+    /// <summary>The same time at the default settings: 16 s to detect the fault, 30 s of <c>for</c>, and delivery.</summary>
+    private static readonly TimeSpan AlertingDurationAtDefaults = TimeSpan.FromSeconds(55);
+
     public TrialPlan CreatePlan(int seed, int number)
     {
         var random = new Random(unchecked((seed * 1_000_003) + number));
-        var chosen = new List<Fault> { ChooseWeighted(faults, random) };
+        var (usesDefaults, alerts) = (TrialPlan.UsesDefaults(number), alerting && number % 3 == 2);
+
+        // The shortened forecast rules fit a day into six seconds, which is a single probe at the default interval.
+        var eligible = faults.Where(f => !(usesDefaults && alerts && f.MinAlertingDuration > TimeSpan.Zero)).ToList();
+        if (eligible.Count == 0)
+        {
+            (eligible, alerts) = ([.. faults], false);
+        }
+
+        var chosen = new List<Fault> { ChooseWeighted(eligible, random) };
         var faultCount = random.NextDouble() switch { < 0.6 => 1, < 0.9 => 2, _ => 3 };
-        while (chosen.Count < faultCount && GetCompatibleFaults(chosen) is { Count: > 0 } compatible)
+        while (chosen.Count < faultCount && GetCompatibleFaults(eligible, chosen) is { Count: > 0 } compatible)
         {
             chosen.Add(ChooseWeighted(compatible, random));
         }
 
-        var interval = TimeSpan.FromSeconds(Intervals[random.Next(Intervals.Length)]);
+        var intervals = Intervals.Where(i => !alerts || i <= 1).ToList();
+        var interval = usesDefaults ? TrialPlan.DefaultInterval : TimeSpan.FromSeconds(intervals[random.Next(intervals.Count)]);
         var timeouts = Timeouts.Where(t => t <= interval.TotalSeconds * 10).ToList();
-        var timeout = TimeSpan.FromSeconds(timeouts[random.Next(timeouts.Count)]);
-        var alerts = random.NextDouble() < 0.5 && alerting && interval <= TimeSpan.FromSeconds(1);
+        var timeout = usesDefaults ? TrialPlan.DefaultTimeout : TimeSpan.FromSeconds(timeouts[random.Next(timeouts.Count)]);
         var deadline = timeout + (2 * interval) + TimeSpan.FromSeconds(1);
-        var minDuration = alerts ? TimeSpan.FromSeconds(30) : deadline + TimeSpan.FromSeconds(3);
+        var minDuration = !alerts ? deadline + TimeSpan.FromSeconds(3) : usesDefaults ? AlertingDurationAtDefaults : AlertingDuration;
         var cluster = CreateClusterPlan(chosen, random);
         cluster = cluster with { Quirks = ChooseQuirks(cluster, chosen, new Random(unchecked((seed * 1_000_003) - number - 1))) };
         return new TrialPlan(
@@ -43,9 +58,9 @@ internal sealed class TrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<
         };
     }
 
-    private List<Fault> GetCompatibleFaults(List<Fault> chosen) => chosen.Exists(f => f.IsExclusive)
+    private static List<Fault> GetCompatibleFaults(List<Fault> eligible, List<Fault> chosen) => chosen.Exists(f => f.IsExclusive)
         ? []
-        : [.. faults.Where(
+        : [.. eligible.Where(
             f => !f.IsExclusive && !chosen.Contains(f) && GetSecurityModes([.. chosen, f]).Count > 0 && AreCompatible([.. chosen, f]))];
 
     // A relay fronts a single member, and member discovery would bypass it.

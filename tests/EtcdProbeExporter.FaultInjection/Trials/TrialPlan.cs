@@ -11,6 +11,12 @@ internal sealed record PlannedFault(Fault Fault, TargetRole Target, int Seed, Ti
 /// <summary>The plan of one trial. Every choice that can be made in advance is derived from the seed.</summary>
 internal sealed record TrialPlan(int Seed, int TrialNumber, ClusterPlan Cluster, IReadOnlyList<PlannedFault> Faults)
 {
+    /// <summary>The exporter's default for --probe.interval.</summary>
+    public static readonly TimeSpan DefaultInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The exporter's default for --probe.timeout.</summary>
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(5);
+
     public TimeSpan Interval { get; init; }
 
     public TimeSpan Timeout { get; init; }
@@ -23,6 +29,12 @@ internal sealed record TrialPlan(int Seed, int TrialNumber, ClusterPlan Cluster,
 
     /// <summary>The time within which the exporter must report a change.</summary>
     public TimeSpan Deadline => Timeout + (2 * Interval) + TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// The factor by which the durations in the rules are divided. It is lower at the default interval, where a five-minute range would
+    /// otherwise hold only three probes.
+    /// </summary>
+    public int RuleAcceleration => Interval == DefaultInterval ? AcceleratedRules.DefaultFactor / 2 : AcceleratedRules.DefaultFactor;
 
     /// <summary>The duration of concurrent faults, which is the longest of their individual durations.</summary>
     public TimeSpan ConcurrentDuration => Faults.Max(GetDuration);
@@ -45,6 +57,12 @@ internal sealed record TrialPlan(int Seed, int TrialNumber, ClusterPlan Cluster,
     public int Cost => IsHeavy ? Units : (HasAlerting ? 2 : 0) + Cluster.MemberCount switch { 1 => 2, 3 => 3, _ => 4 };
 
     public const int Units = FaultInjectionOptions.DefaultUnits;
+
+    /// <summary>
+    /// Returns whether a trial uses the default interval and timeout. Two of every five do, in an order that gives every run at least a
+    /// third, wherever it ends. From the second one on, the same holds for the trials with alerting, which are every third.
+    /// </summary>
+    public static bool UsesDefaults(int trialNumber) => trialNumber % 5 is 0 or 3;
 
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,

@@ -43,6 +43,8 @@ public sealed class AccuracyReportTests
         Faults = ["kill"],
         Releases = ["3.5"],
         StartedAt = Start,
+        Revision = "abc1234",
+        HasEffectiveStep = true,
         Steps = ["9 s start member m1 (down)"],
     };
 
@@ -53,14 +55,54 @@ public sealed class AccuracyReportTests
     public void Figures_count_misclassifications_alerts_and_default_settings() =>
         AccuracyReport.Format([Correct, Correct with { TrialNumber = 2, TimeoutSeconds = 1 }, Misclassified], []).Split('\n').Should()
             .Equal(
-            "- **1 of 3 trials (33.3%) were misclassified**, across 2 exporter revisions and etcd 3.4, 3.5.",
+            "- **1 of 3 trials (33.3%) were misclassified** at revision `abc1234`, `def5678` on etcd 3.4, 3.5.",
             "- Of 1 trials with alerting, 0 sent a false page and 1 missed an expected alert.",
-            "- 2 trials used the default probe interval. Of those, 1 used the default timeout and 0 included alerting.");
+            "- 1 trials used the default interval and timeout, 0 of them with alerting.");
 
     [Fact]
-    public void Recoveries_without_a_step_exclude_trials_that_did_not_recover() =>
-        AccuracyReport.Format([], [Recovered, Recovered with { Steps = [] }, Harmed with { Steps = [] }]).Should()
-            .Be("- **2 of 3 remediation trials recovered**, 1 of them without any step. Trials with a harmful step: 1.");
+    public void Only_trials_with_an_effective_step_and_no_read_only_end_count_as_recovered_by_steps() => AccuracyReport.Format(
+        [],
+        [
+            Recovered with { IntervalSeconds = 5, TimeoutSeconds = 5 }, Recovered with { HasEffectiveStep = false },
+            Recovered with { ReadOnlyStep = "look m1" }, Harmed with { HasEffectiveStep = false },
+        ],
+        inconclusive: 2).Split('\n').Should().Equal(
+            "- **1 of 4 remediation trials showed a harmful step** at revision `abc1234` on etcd 3.5.",
+            "- 1 recovered by following the steps, 1 needed no step, 1 ended at a read-only step, and 1 did not recover.",
+            "- 1 remediation trials used the default interval and timeout.",
+            "- Inconclusive trials, which are not counted above: 2.");
+
+    [Fact]
+    public void Aborted_trial_counts_if_it_showed_a_harmful_step()
+    {
+        var aborted = Recovered with { InconclusiveReason = "etcdctl failed" };
+
+        aborted.Settle().InconclusiveReason.Should().NotBeNull();
+        (aborted with { Harms = ["stopped m2"] }).Settle().Should()
+            .BeEquivalentTo(new { InconclusiveReason = (string?)null, Outcome = RemediationOutcome.NotRecovered });
+    }
+
+    [Fact]
+    public void Remediation_trial_without_an_injected_fault_is_inconclusive() =>
+        (Recovered with { SkippedFaults = ["kill: no healthy member"] }).Settle().InconclusiveReason.Should().StartWith("not applied");
+
+    [Fact]
+    public void Replay_keeps_the_evidence_of_the_first_attempt()
+    {
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-results-");
+        try
+        {
+            var store = new ResultStore(directory.FullName);
+            var first = store.SaveEvidence("trial-1-2", "first");
+
+            store.SaveEvidence("trial-1-2", "replay").Should().NotBe(first);
+            File.ReadAllText(first).Should().Be("first");
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
 
     [Theory]
     [InlineData(true)]

@@ -19,7 +19,9 @@ public sealed class FaultInjectionOptionsTests
     [InlineData("--minutes 3 --seed 1 --trial 2", "--minutes and --trial are mutually exclusive")]
     [InlineData("--minutes 3 --seed 1 --etcd /nowhere", "--etcd: invalid value '/nowhere'")]
     [InlineData("--minutes 3 --seed 1 --units 15", null)]
-    [InlineData("--minutes 3 --seed 1 --units 8", "--units: invalid value '8'")]
+    [InlineData("--minutes 3 --seed 1 --units 2", "--units: invalid value '2'")]
+    [InlineData("--minutes 3 --seed 1 --units 6 --no-heavy --results out", null)]
+    [InlineData("--write --results", "--results requires a value")]
     [InlineData("--minutes 3 --seed 1 --etcd / /nowhere", "--etcd: directory '/nowhere' does not exist")]
     [InlineData("--remediation --minutes 3 --seed 1", null)]
     [InlineData("--remediation", "--minutes or --trial is required")]
@@ -31,10 +33,10 @@ public sealed class FaultInjectionOptionsTests
     public void Replay_command_includes_everything_that_affects_trial_generation()
     {
         var options = FaultInjectionOptions.Parse(
-            ["--minutes", "1", "--seed", "2", "--faults", "kill,WAL hangs", "--quick", "--no-alerts"]).Options!;
+            ["--minutes", "1", "--seed", "2", "--faults", "kill,WAL hangs", "--quick", "--no-heavy", "--no-alerts"]).Options!;
 
         options.FormatReplayCommand(2, 7).Should()
-            .Be("./eng/fault-injection.sh --seed 2 --trial 7 --faults 'kill,WAL hangs' --quick --no-alerts");
+            .Be("./eng/fault-injection.sh --seed 2 --trial 7 --faults 'kill,WAL hangs' --quick --no-heavy --no-alerts");
         FaultInjectionOptions.Parse(["--remediation", "--minutes", "1", "--seed", "2"]).Options!.FormatReplayCommand(2, 7).Should()
             .Be("./eng/fault-injection.sh --remediation --seed 2 --trial 7");
         (options with { EtcdReleasesVariable = "/etcd:/more" }).FormatReplayCommand(2, 7).Should()

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Faults;
+using EtcdProbeExporter.FaultInjection.Trials;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
@@ -34,6 +35,20 @@ public sealed class RemediationTrialGeneratorTests
             && (!f.Fault.UsesNamespaces || p.Cluster.UsesNamespaces)
             && (!f.Fault.NeedsLoopback || !p.Cluster.UsesNamespaces)
             && (f.Fault.InitialRelease == null || p.Cluster.Releases.All(r => r == f.Fault.InitialRelease))));
+
+    [Fact]
+    public void Run_of_any_length_has_at_least_a_third_of_its_trials_at_the_defaults()
+    {
+        var plans = Enumerable.Range(0, 300).Select(n => Generator.CreatePlan(3, n).Trial).ToList();
+
+        Enumerable.Range(1, plans.Count).Should().OnlyContain(
+            n => 3 * plans.Take(n).Count(p => p.Interval == TrialPlan.DefaultInterval && p.Timeout == TrialPlan.DefaultTimeout) >= n);
+    }
+
+    [Fact]
+    public void First_fifty_trials_include_every_scenario_alone() =>
+        Enumerable.Range(0, 50).Select(n => Generator.CreatePlan(3, n).Trial).Where(p => p.Faults.Count == 1).Select(p => p.Faults[0].Fault)
+            .Should().Contain(RemediationFaults.All.Where(f => f.IsScenario));
 
     private static string FormatPair(Fault one, Fault other) =>
         string.Join(" and ", new[] { one.Name, other.Name }.Order(StringComparer.Ordinal));

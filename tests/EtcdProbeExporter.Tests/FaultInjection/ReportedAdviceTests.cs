@@ -27,18 +27,18 @@ public sealed class ReportedAdviceTests
     }
 
     [Theory]
-    [InlineData("start", "member", "down", true, false)]
-    [InlineData("start", "member", "unreachable", true, false)]
-    [InlineData("look", "", "silent_alone", false, true)]
-    [InlineData("restart", "member", "frozen", false, false)]
-    [InlineData("start", "log_reader", "log_unread", false, false)]
-    [InlineData("wait", "", "silent_alone", false, false)]
-    public void Connectivity_fallback_and_investigation_follow_from_the_structured_fields(
-        string action, string target, string cause, bool ifRunning, bool isInvestigation)
+    [InlineData("start", "member", false, false)]
+    [InlineData("look", "", false, true)]
+    [InlineData("restart", "member", true, false)]
+    [InlineData("stop", "member", true, false)]
+    [InlineData("replace", "member", true, false)]
+    [InlineData("start", "log_reader", false, false)]
+    [InlineData("wait", "", false, false)]
+    public void Kind_of_step_follows_from_the_action_and_target(string action, string target, bool isDisruptive, bool isInvestigation)
     {
-        var step = new ReportedStep(action, target, "a:1") { Cause = cause };
+        var step = new ReportedStep(action, target, "a:1");
 
-        (step.RestoresConnectivityIfRunning, step.IsInvestigation).Should().Be((ifRunning, isInvestigation));
+        (step.IsDisruptive, step.IsInvestigation).Should().Be((isDisruptive, isInvestigation));
     }
 
     [Fact]

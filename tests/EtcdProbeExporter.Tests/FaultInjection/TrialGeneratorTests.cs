@@ -3,11 +3,11 @@ using EtcdProbeExporter.FaultInjection.Faults;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
-/// <summary>Tests the invariants of 1,000 generated trial plans.</summary>
+/// <summary>Tests the invariants of 3,000 generated trial plans.</summary>
 public sealed class TrialGeneratorTests
 {
     private static readonly TrialGenerator Generator = new(FaultCatalog.All, ["3.4", "3.5", "3.6", "3.7"], alerting: true);
-    private static readonly IReadOnlyList<TrialPlan> Plans = [.. Enumerable.Range(0, 1000).Select(n => Generator.CreatePlan(7, n))];
+    private static readonly IReadOnlyList<TrialPlan> Plans = [.. Enumerable.Range(0, 3000).Select(n => Generator.CreatePlan(7, n))];
 
     [Fact]
     public void Same_seed_generates_the_same_plans_and_another_seed_does_not()
@@ -22,7 +22,7 @@ public sealed class TrialGeneratorTests
     {
         Plans.SelectMany(p => p.Faults).Select(f => f.Fault).Distinct().Should().BeEquivalentTo(FaultCatalog.All);
         Plans.Where(p => p.HasAlerting).SelectMany(p => p.Faults).Select(f => f.Fault).Distinct().Should().BeEquivalentTo(FaultCatalog.All);
-        Plans.Count(p => p.HasAlerting).Should().BeInRange(250, 450);
+        Plans.Count(p => p.HasAlerting).Should().BeInRange(750, 1350);
     }
 
     [Fact]
@@ -38,7 +38,18 @@ public sealed class TrialGeneratorTests
 
     [Fact]
     public void Alerting_plans_hold_faults_long_enough_for_alerts_to_fire() => Plans.Where(p => p.HasAlerting).Should().OnlyContain(p =>
-        p.Interval <= TimeSpan.FromSeconds(1) && p.Faults.All(f => f.Duration >= TimeSpan.FromSeconds(30)));
+        p.Faults.All(f => f.Duration >= TimeSpan.FromSeconds(p.Interval <= TimeSpan.FromSeconds(1) ? 30 : 55)));
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Run_of_two_or_more_trials_has_at_least_a_third_of_its_trials_at_the_defaults(bool onlyWithAlerting)
+    {
+        var plans = Plans.Where(p => p.HasAlerting || !onlyWithAlerting).ToList();
+
+        Enumerable.Range(2, 500).Should().OnlyContain(
+            n => 3 * plans.Take(n).Count(p => p.Interval == TrialPlan.DefaultInterval && p.Timeout == TrialPlan.DefaultTimeout) >= n);
+    }
 
     /// <summary>In seed 108, trial 99, a ticket was missed because a partition lasted a third of the time that the alert needs.</summary>
     [Fact]

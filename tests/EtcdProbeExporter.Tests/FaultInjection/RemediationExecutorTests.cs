@@ -1,0 +1,27 @@
+using System.Text.Json;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.FaultInjection.Remediation;
+
+namespace EtcdProbeExporter.Tests.FaultInjection;
+
+/// <summary>Checks that the automated remediation test understands every step that the exporter can show.</summary>
+public sealed class RemediationExecutorTests
+{
+    private static readonly IReadOnlyList<Cause> Causes =
+    [
+        .. new[] { typeof(EndpointCauses), typeof(ClusterCauses), typeof(LatentCauses) }.SelectMany(type => type.GetFields())
+            .Select(field => field.GetValue(null)).OfType<Cause>(),
+    ];
+
+    [Fact]
+    public void Every_step_that_changes_something_is_supported() =>
+        Causes.Select(c => new ReportedStep(ToJsonValue(c.Action), ToJsonValue(c.Target), null)).Where(step => !step.IsPassive)
+            .Should().NotBeEmpty().And.OnlyContain(step => RemediationExecutor.Supports(step.Action, step.Target));
+
+    [Fact]
+    public void Every_disruptive_step_and_no_other_is_recognized_from_its_text() => Causes.Select(c => (
+            c.Name, IsRecognized: ReportedStep.FromText("a:1", c.StepTemplate).IsDisruptive, c.IsDisruptive))
+        .Should().Contain(c => c.IsDisruptive).And.OnlyContain(c => c.IsRecognized == c.IsDisruptive);
+
+    private static string ToJsonValue(Enum value) => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
+}
