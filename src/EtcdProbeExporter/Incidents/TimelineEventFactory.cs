@@ -256,8 +256,8 @@ internal static class TimelineEventFactory
         }
     }
 
-    // A claim has no name if it was recorded before the member list was known.
-    private static string GetLeaderName(LeaderClaim leader, ClusterState current) => leader.MemberName.Length > 0
+    /// <summary>Returns the leader's display name. A claim has no name if it was recorded before the member list had one.</summary>
+    public static string GetLeaderName(LeaderClaim leader, ClusterState current) => leader.MemberName.Length > 0
         ? MemberNames.Format(leader, current.View.MemberList)
         : MemberNames.Format(leader.MemberId, current.View.MemberList);
 

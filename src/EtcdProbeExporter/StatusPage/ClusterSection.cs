@@ -2,57 +2,27 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.StatusPage;
 
-/// <summary>Renders one cluster on the status page: client impact, first step and findings, then endpoints and history.</summary>
+/// <summary>Renders one cluster on the status page: key facts and the first step, then endpoints, findings and history.</summary>
 internal static class ClusterSection
 {
     private const int MaxFailureRows = 12;
 
     public static void Write(HtmlBuilder html, ClusterReport report)
     {
-        html.Add(
-            $"<section class=\"cluster\">\n<h2><span class=\"badge {GetCssClass(report.Diagnosis)}\">"
-                + $"{GetStatusLabel(report.Diagnosis)}</span> {report.Name}</h2>"
-                + $"\n");
-        if (report.Incident is { } incident)
-        {
-            html.Add($"<p class=\"sentence\">{incident.Sentence}</p>\n");
-            html.Add($"<p>Since {TimeFormat.FormatRecent(incident.Began, report.TakenAt)} UTC{FormatDuration(incident)}.</p>\n");
-        }
-
-        if (report.Diagnosis.FirstStep is { } step)
-        {
-            html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");
-        }
-
-        FindingList.Write(html, report.Diagnosis);
-        html.Add($"<p>{DisplayFormat.FormatClusterSummary(report.State)}{FormatLeaderHistory(report.State)}</p>\n");
-        if (report.State.Probes.Operations.Any(o => o.Last is not null))
-        {
-            html.AddLiteral("<p class=\"muted\">cluster probe: ");
-            var results = report.State.Probes.Operations
-                .Select(o => $"{DisplayFormat.FormatOperation(o.Operation)} {DisplayFormat.FormatLatestResult(o)}");
-            html.Add($"{string.Join(", ", results)}</p>\n");
-        }
-
-        if (report.Incident is null)
-        {
-            StateHistorySection.Write(html, report);
-        }
-
-        EndpointCards.Write(html, report);
-        if (report.Incident is not null) // During an incident, current endpoint health comes before the history.
-        {
-            StateHistorySection.Write(html, report);
-        }
-
+        html.Add($"<section class=\"cluster\">\n<h2>{report.Name} <span class=\"badge {GetCssClass(report.Diagnosis)}\">");
+        html.Add($"{GetStatusLabel(report.Diagnosis)}</span></h2>\n");
+        LabeledValue.WriteList(html, "facts", ClusterFacts.Create(report.State));
+        WriteFirstStep(html, report);
+        EndpointSection.Write(html, report);
         WriteFailures(html, report.State);
+        FindingList.Write(html, report.Diagnosis);
         IncidentSection.Write(html, report);
+        StateHistorySection.Write(html, report);
         html.AddLiteral("</section>\n");
     }
 
@@ -62,17 +32,30 @@ internal static class ClusterSection
     public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis.IsHealthy ? "healthy" : diagnosis.Findings[0].Level.Label();
 
     /// <summary>
-    /// Formats the incident's duration, unless its summary already says how long writes failed. Two durations would be confusing.
+    /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. The cluster must have a finding.
     /// </summary>
-    private static string FormatDuration(Incident incident) =>
-        incident.Cost.NotWritableSeconds > 0 || incident.Cost.Endpoints.Count > 0
-            ? "" : $", for {DisplayFormat.FormatDuration(incident.Duration)}";
+    public static string GetProblem(ClusterReport report) =>
+        report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident) ? incident.Sentence
+            : (report.Diagnosis.Findings.FirstOrDefault(f => f.Cause is not null && f.Cause == report.Diagnosis.FirstStep?.Cause)
+                ?? report.Diagnosis.Findings[0]).Summary;
 
-    private static string FormatLeaderHistory(ClusterState state) =>
-        (state.LeaderSince is { } since ? $"; leader since {TimeFormat.FormatRecent(since, state.TakenAt)} UTC" : "")
-        + (state.PreviousLeader is { } previousLeader
-            ? $" (previous leader: {MemberNames.Format(previousLeader, state.View.MemberList)})"
-            : "");
+    /// <summary>Writes the main problem and the first step. An incident that is recovering appears only in the list of incidents.</summary>
+    private static void WriteFirstStep(HtmlBuilder html, ClusterReport report)
+    {
+        var diagnosis = report.Diagnosis;
+        if (diagnosis.IsHealthy && diagnosis.FirstStep is null)
+        {
+            return;
+        }
+
+        html.Add($"<div class=\"callout\" data-level=\"{GetCssClass(diagnosis)}\"><p class=\"sentence\">{GetProblem(report)}</p>\n");
+        if (diagnosis.FirstStep is { } step)
+        {
+            html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");
+        }
+
+        html.AddLiteral("</div>\n");
+    }
 
     /// <summary>
     /// Writes the recent probe failures, grouped by endpoint, operation and reason, so that a repeated timeout takes only one row.
@@ -97,9 +80,8 @@ internal static class ClusterSection
             return;
         }
 
-        html.Add($"<details data-key=\"failures {state.Name}\">");
-        html.Add($"<summary>Failures among the last {OperationState.MaxRecentResults} probes of each operation, by reason: ");
-        html.Add($"{failures.Count}</summary>\n<table>\n");
+        html.Add($"<details class=\"minor\" data-key=\"failures {state.Name}\">");
+        html.Add($"<summary>Failures among the last {OperationState.MaxRecentResults} probes of each operation</summary>\n<table>\n");
         html.AddLiteral("<thead><tr><th>Endpoint</th><th>Operation</th><th>Reason</th><th>Count</th><th>First (UTC)</th><th>Last</th>"
             + "<th>Last error</th></tr></thead>\n<tbody>\n");
         foreach (var group in failures)

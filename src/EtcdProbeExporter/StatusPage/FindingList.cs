@@ -8,11 +8,7 @@ internal static class FindingList
 {
     public static void Write(HtmlBuilder html, Diagnosis diagnosis)
     {
-        if (diagnosis.IsHealthy)
-        {
-            html.AddLiteral("<p>No problems found.</p>\n");
-        }
-
+        html.AddLiteral("<h3>Findings</h3>\n").AddLiteral(diagnosis.IsHealthy ? "<p>No problems found.</p>\n" : "");
         if (diagnosis.Findings.Count == 0)
         {
             return;
@@ -22,14 +18,25 @@ internal static class FindingList
         foreach (var (finding, text, step) in diagnosis.FormatFindings())
         {
             var level = finding.Level.Label();
-            html.Add($"<li class=\"{level}\"><strong>{level}</strong> {text}");
+            html.Add($"<li><span class=\"badge {level}\">{level}</span><div>");
+            if (finding is { IsFault: true, Endpoint: not null } && text != finding.Summary)
+            {
+                // The endpoint table already shows the evidence as labeled values.
+                html.Add($"<details data-key=\"finding {diagnosis.State.Name} {finding.Endpoint} {finding.Runbook}\">");
+                html.Add($"<summary>{finding.Summary}</summary><p class=\"muted\">{finding.Evidence}</p></details>");
+            }
+            else
+            {
+                html.Add($"{text}");
+            }
+
             if (step.Length > 0)
             {
                 html.Add($"<p class=\"now\"><strong>Then:</strong> {step}</p>");
             }
 
             var runbook = RunbookLink.GetPath(finding.Runbook, diagnosis.State.Name, finding.Endpoint);
-            html.Add($" <a href=\"{runbook}\">Runbook</a> <small class=\"muted\">{finding.Runbook}</small></li>\n");
+            html.Add($"</div><a href=\"{runbook}\">{finding.Runbook} runbook</a></li>\n");
         }
 
         html.AddLiteral("</ul>\n");

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 
@@ -48,6 +49,7 @@ internal static class IncidentChart
         var writable = incident.Timeline.Where(e => e.Kind == EventKind.Writable).ToList();
         if (writable.Count > 0)
         {
+            Backdate(writable, "writable", incident.Faults.Where(f => f.Definition == ClusterCauses.WritesFailing));
             yield return ("writes", [.. GetBands(writable, from, to, s => s == "writable" ? "ok" : "critical")]);
         }
 
@@ -56,7 +58,24 @@ internal static class IncidentChart
         foreach (var endpoint in changes.OrderBy(e => e.Key != incident.Cause.Endpoint)) // The root cause's endpoint comes first.
         {
             var name = names[endpoint.Key].LastOrDefault(n => n.Length > 0) ?? endpoint.Key;
-            yield return (name, [.. GetBands([.. endpoint], from, to, GetCssClass)]);
+            var events = endpoint.ToList();
+            Backdate(events, EndpointState.Healthy.Label(), incident.Faults.Where(f => f.Endpoint == endpoint.Key));
+            yield return (name, [.. GetBands(events, from, to, GetCssClass)]);
+        }
+    }
+
+    /// <summary>
+    /// Moves the first change back to the first failed request. A timeout is observed only when it expires, and the row would otherwise
+    /// show time as healthy that the incident counts as an outage.
+    /// </summary>
+    private static void Backdate(List<TimelineEvent> changes, string healthyLabel, IEnumerable<Fault> faults)
+    {
+        if (changes[0] is var first && first.Before == healthyLabel)
+        {
+            changes[0] = first with
+            {
+                At = faults.Where(f => f.Until is null || f.Until >= first.At).Select(f => f.Since).Append(first.At).Min(),
+            };
         }
     }
 
@@ -82,7 +101,7 @@ internal static class IncidentChart
     }
 
     private static string GetCssClass(string label) =>
-        EndpointCards.GetCssClass(EnumLabels.Find<EndpointState>(label) ?? EndpointState.Unknown, hasLeader: true);
+        SeverityStyle.GetCssClass(EnumLabels.Find<EndpointState>(label) ?? EndpointState.Unknown, hasLeader: true);
 
     private sealed record Band(DateTimeOffset From, DateTimeOffset To, string State, string CssClass);
 }

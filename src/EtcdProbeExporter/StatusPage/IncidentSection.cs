@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.StatusPage;
@@ -20,31 +21,56 @@ internal static class IncidentSection
         html.AddLiteral("<h3>Incidents</h3>\n");
         foreach (var incident in report.Incidents.Reverse().Take(MaxIncidents))
         {
-            var isOpen = incident.Ended is null;
+            var (isOpen, isOngoing) = (incident.Ended is null, IncidentHeadline.HasOngoingFault(incident));
             html.Add($"<details class=\"incident\" data-key=\"{incident.Id}\"").AddLiteral(isOpen ? " open" : "");
-            var (cssClass, statusLabel) = IncidentHeadline.HasOngoingFault(incident)
-                ? (incident.Level, "ongoing") : ("ok", isOpen ? "recovering" : "resolved");
-            html.Add($"><summary><span class=\"badge {cssClass}\">{statusLabel}</span> ");
+            var (cssClass, statusLabel) = isOngoing ? (incident.Level, "ongoing") : ("ok", isOpen ? "recovering" : "resolved");
+            html.Add($"><summary><span class=\"badge {cssClass}\">{statusLabel}</span> <span class=\"muted\">");
             var began = TimeFormat.FormatRecent(incident.Began, report.TakenAt);
             html.Add(
-                $"{(incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, report.TakenAt)}: " : $"since {began}")}");
-            html.Add($"{(isOpen ? "" : incident.Sentence)}");
-            html.AddLiteral("</summary>\n");
+                $"{(incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, report.TakenAt)}" : $"since {began}")}");
+            html.Add($"</span> {(isOngoing ? "" : incident.Sentence)}</summary>\n"); // An ongoing incident leads the cluster's section.
+            LabeledValue.WriteList(html, "values", GetImpact(incident));
             IncidentChart.Write(html, incident, report.TakenAt);
-            html.Add($"<p>{IncidentReportFormatter.FormatImpact(incident)}</p>\n");
-            if (incident.EndedBy is { } end)
-            {
-                html.Add($"<p>Ended by: {end}</p>\n");
-            }
-
             WriteEvents(html, incident, TimeFormat.CreateIncidentFormatter(incident, report.TakenAt));
             html.AddLiteral("</details>\n");
         }
     }
 
+    private static IEnumerable<LabeledValue> GetImpact(Incident incident)
+    {
+        var cost = incident.Cost;
+        yield return new("Duration", IncidentDuration.Format(incident));
+        if (cost.NotWritableSeconds is > 0 and var seconds)
+        {
+            yield return new("Cluster not writable", IncidentDuration.FormatOutage(incident, seconds));
+        }
+
+        foreach (var endpoint in cost.Endpoints)
+        {
+            yield return new(
+                $"{(endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint)} not writable",
+                IncidentDuration.FormatOutage(incident, endpoint.NotWritableSeconds));
+        }
+
+        if (cost.WritesFailed > 0)
+        {
+            yield return new("Failed probe writes", cost.WritesFailed.ToString());
+        }
+
+        if (cost.SlowestWriteSeconds is { } slowest)
+        {
+            yield return new("Slowest successful write", DisplayFormat.FormatLatency(TimeSpan.FromSeconds(slowest)));
+        }
+
+        if (incident.EndedBy is { } end)
+        {
+            yield return new("Ended by", end);
+        }
+    }
+
     private static void WriteEvents(HtmlBuilder html, Incident incident, Func<DateTimeOffset, string> formatTime)
     {
-        html.AddLiteral("<ol class=\"events\">\n");
+        html.Add($"<details class=\"minor\" data-key=\"timeline {incident.Id}\"><summary>Timeline</summary>\n<ol class=\"events\">\n");
         foreach (var timelineEvent in incident.Timeline.Take(MaxEvents))
         {
             html.Add($"<li><span class=\"muted\">{formatTime(timelineEvent.At)}</span> {timelineEvent.Text}</li>\n");
@@ -56,5 +82,7 @@ internal static class IncidentSection
             var eventsUrl = $"api/v1/events?cluster={Uri.EscapeDataString(incident.Cluster)}";
             html.Add($"<p class=\"muted\">and {omittedCount} more: <a href=\"{eventsUrl}\">all events</a></p>\n");
         }
+
+        html.AddLiteral("</details>\n");
     }
 }

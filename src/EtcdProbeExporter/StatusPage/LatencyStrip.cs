@@ -11,32 +11,26 @@ namespace EtcdProbeExporter.StatusPage;
 /// </summary>
 internal static class LatencyStrip
 {
-    private const int BarWidth = 4;
+    private const int BarWidth = 3;
+    private const int Width = OperationState.MaxRecentResults * BarWidth;
     private const int Height = 24;
-    private const int AxisHeight = 16;
-    private const int MinuteLabelWidth = 32; // Fits "02:58" in the axis font.
-    private const int LatestLabelWidth = 48; // Fits "02:58:05".
 
-    /// <summary>Returns the most informative operation that has results, preferring put, or null if there is none.</summary>
-    public static OperationSnapshot? SelectOperation(EndpointSnapshot endpoint) =>
-        new[] { ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal }
-            .Select(endpoint.FindOperation)
-            .FirstOrDefault(o => o is { RecentResults.Count: > 0 });
+    private static readonly ProbeOperation[] PreferredOperations = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal];
 
-    public static void Write(HtmlBuilder html, OperationSnapshot? operation)
+    /// <summary>Writes the chart of the most informative operation that has results, or nothing if there is none.</summary>
+    public static void Write(HtmlBuilder html, IReadOnlyList<OperationSnapshot> operations)
     {
+        var operation = PreferredOperations.SelectMany(kind => operations.Where(o => o.Operation == kind))
+            .FirstOrDefault(o => o.RecentResults.Count > 0);
         if (operation is null)
         {
             return;
         }
 
-        var probes = operation.RecentResults;
-        var failed = probes.Count(p => p.Failure is not null);
-        var width = Math.Max(probes.Count * BarWidth, LatestLabelWidth);
-        html.Add($"<p class=\"recent\">Recent {DisplayFormat.FormatOperation(operation.Operation)} probes by completion time (UTC)</p>");
-        html.Add($"<svg class=\"strip\" width=\"{width}\" height=\"{Height + AxisHeight}\" role=\"img\" ");
-        html.Add($"aria-label=\"last {probes.Count} {DisplayFormat.FormatOperation(operation.Operation)} probes, {failed} failed\">");
-        var left = width - (probes.Count * BarWidth); // The latest probe is at the right edge.
+        var (probes, name) = (operation.RecentResults, DisplayFormat.FormatOperation(operation.Operation));
+        html.Add($"<svg class=\"strip\" width=\"{Width}\" height=\"{Height}\" role=\"img\" ");
+        html.Add($"aria-label=\"last {probes.Count} {name} probes, {probes.Count(p => p.Failure is not null)} failed\">");
+        var left = Width - (probes.Count * BarWidth); // The latest probe is at the right edge.
         for (var i = 0; i < probes.Count; i++)
         {
             var height = GetBarHeight(probes[i]);
@@ -46,31 +40,9 @@ internal static class LatencyStrip
             html.Add($"<title>{FormatTooltip(operation.Operation, probes[i])}</title></rect>");
         }
 
-        WriteAxis(html, probes, width);
-        html.AddLiteral("</svg>\n");
-    }
-
-    /// <summary>Writes the time of the latest probe and a tick mark for each minute, labeled where there is room.</summary>
-    private static void WriteAxis(HtmlBuilder html, IReadOnlyList<ProbeResult> probes, int width)
-    {
-        var (left, labelLimit) = (width - (probes.Count * BarWidth), width - LatestLabelWidth);
-        html.Add($"<path d=\"M{left} {Height}H{width}\"/>");
-        html.Add($"<text class=\"end\" x=\"{width}\" y=\"{Height + 13}\">{TimeFormat.FormatTimeOfDay(probes[^1].EndedAtUtc)}</text>");
-        for (var i = probes.Count - 1; i > 0; i--)
-        {
-            var (at, x) = (probes[i].EndedAtUtc.UtcDateTime, left + (i * BarWidth));
-            if (at.Minute == probes[i - 1].EndedAtUtc.UtcDateTime.Minute)
-            {
-                continue;
-            }
-
-            html.Add($"<path d=\"M{x} {Height}v4\"/>");
-            if (x + (MinuteLabelWidth / 2) <= labelLimit && x >= MinuteLabelWidth / 2)
-            {
-                html.Add($"<text x=\"{x}\" y=\"{Height + 13}\">{at.ToString("HH:mm")}</text>");
-                labelLimit = x - (MinuteLabelWidth / 2);
-            }
-        }
+        // The caption is outside the SVG, which would clip it in a wide font.
+        html.Add($"</svg><small>{name}, {TimeFormat.FormatTimeOfDay(probes[0].EndedAtUtc)} to ");
+        html.Add($"{TimeFormat.FormatTimeOfDay(probes[^1].EndedAtUtc)}</small>");
     }
 
     // Each tenfold increase in latency adds 4.5 pixels. The lowest bar is 0.1 ms. Failures and 10 s have the full height.

@@ -65,7 +65,7 @@ internal static class StateHistorySection
     private static void WriteBand(HtmlBuilder html, string name, StateBand band, ClusterReport cluster)
     {
         var (from, to) = (GetX(band.From), GetX(band.To));
-        var cssClass = band.State is { } state ? EndpointCards.GetCssClass(state, hasLeader: true) : "unknown";
+        var cssClass = band.State is { } state ? SeverityStyle.GetCssClass(state, hasLeader: true) : "unknown";
         var width = IsHealthyOrUnknown(band) ? to - from : Math.Max(MinUnhealthyWidth, to - from);
         var incident = IsHealthyOrUnknown(band) ? null : cluster.Incidents.TakeLast(IncidentSection.MaxIncidents)
             .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? cluster.TakenAt) >= band.From);
@@ -94,7 +94,7 @@ internal static class StateHistorySection
         };
 
     private static bool IsHealthyOrUnknown(StateBand band) =>
-        band.State is not { } state || EndpointCards.GetCssClass(state, hasLeader: true) == "ok";
+        band.State is not { } state || SeverityStyle.GetCssClass(state, hasLeader: true) == "ok";
 }
 
 /// <summary>A period during which an endpoint was in one state.</summary>

@@ -40,7 +40,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
 
         var html = HtmlBuilder.BeginPage(FormatTitle(selected));
         html.AddLiteral("\n<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n<style>").AddLiteral(Style)
-            .AddLiteral("</style>\n</head>\n<body>\n");
+            .AddLiteral("</style>\n</head>\n<body class=\"status\">\n");
         html.AddLiteral("<main id=\"status\">\n");
         html.Add(
             $"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {FormatEvaluationTime(selected)}</p></header>"
@@ -71,17 +71,17 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
             .ThenBy(c => c.State.Probes.IsWritable).ToList(); // Unwritable clusters sort before writable ones.
         var healthy = clusters.Where(c => c.Diagnosis.IsHealthy).ToList();
         var healthyCount = unhealthy.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
-        html.Add($"<p class=\"sentence\">{healthyCount} clusters are healthy.</p>\n");
+        html.Add($"<p class=\"fleet\">{healthyCount} clusters are healthy.</p>\n");
         if (unhealthy.Count > 0)
         {
-            html.AddLiteral("<table>\n<thead><tr><th>Cluster</th><th>State</th><th>Problem</th><th>Since</th></tr></thead>\n")
-                .AddLiteral("<tbody>\n");
+            html.AddLiteral("<table>\n<thead><tr><th>Cluster</th><th>State</th><th>Problem</th>")
+                .AddLiteral("<th>Since</th></tr></thead>\n<tbody>\n");
             foreach (var cluster in unhealthy)
             {
                 html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
                 html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.GetCssClass(cluster.Diagnosis)}\">");
                 html.Add($"{ClusterSection.GetStatusLabel(cluster.Diagnosis)}</span></td>");
-                html.Add($"<td data-of=\"Problem\">{cluster.Incident?.Sentence ?? cluster.Diagnosis.Findings[0].Text}</td>");
+                html.Add($"<td data-of=\"Problem\">{ClusterSection.GetProblem(cluster)}</td>");
                 var since = cluster.Incident is { } incident ? TimeFormat.FormatRecent(incident.Began, cluster.TakenAt) : "";
                 html.Add($"<td data-of=\"Since\" class=\"whole\">{since}</td></tr>\n");
             }
@@ -96,16 +96,32 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
 
         if (healthy.Count > 0)
         {
-            html.Add($"<details class=\"cluster\" data-key=\"healthy\"><summary>Healthy: {healthy.Count}</summary>\n");
-            html.AddLiteral("<table>\n<tbody>\n");
-            foreach (var cluster in healthy)
+            WriteHealthyClusters(html, healthy, isExpanded: unhealthy.Count == 0);
+        }
+    }
+
+    private static void WriteHealthyClusters(HtmlBuilder html, List<ClusterReport> clusters, bool isExpanded)
+    {
+        html.AddLiteral("<details class=\"cluster\" data-key=\"healthy\"").AddLiteral(isExpanded ? " open" : "");
+        html.Add($"><summary>Healthy: {clusters.Count}</summary>\n<table>\n<thead><tr><th>Cluster</th>");
+        foreach (var fact in ClusterFacts.Create(clusters[0].State))
+        {
+            html.Add($"<th>{fact.Label}</th>");
+        }
+
+        html.AddLiteral("</tr></thead>\n<tbody>\n");
+        foreach (var cluster in clusters)
+        {
+            html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
+            foreach (var fact in ClusterFacts.Create(cluster.State))
             {
-                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\">{DisplayFormat.FormatClusterSummary(cluster.State)}</td></tr>\n");
+                html.Add($"<td data-of=\"{fact.Label}\">{fact.Value}</td>");
             }
 
-            html.AddLiteral("</tbody></table></details>\n");
+            html.AddLiteral("</tr>\n");
         }
+
+        html.AddLiteral("</tbody></table></details>\n");
     }
 
     private static string GetClusterUrl(ClusterReport cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);

@@ -45,6 +45,7 @@ public sealed class StateHistoryTests
 
         recorder.LatestIncident.Timeline.Where(e => e.After == "write_stalled").Should().HaveCount(2);
         html.ToString().Should().Contain("m1: write_stalled from ", Exactly.Once());
+        html.ToString().Should().Contain("m1: write_stalled from 02:59:55 ").And.NotContain("m1: healthy", "its writes were timing out");
     }
 
     /// <summary>At startup the exporter records only unhealthy states, so a fault that ended during a gap has no end event.</summary>

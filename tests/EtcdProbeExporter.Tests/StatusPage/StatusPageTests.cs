@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.StatusPage;
@@ -22,11 +24,61 @@ public sealed class StatusPageTests
         });
         var page = System.Net.WebUtility.HtmlDecode(RenderPage(state));
 
-        page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("leader m2 (m2:2379) at term 12083");
-        page.Should().ContainAll(state.Diagnosis.FormatFindings().Select(entry => entry.Text));
-        page.Should().Contain("leader since 2026-02-27 22:00 UTC").And.Contain("since 02:51:07");
+        page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("since 02:51:07");
+        page.Should().ContainAll(state.Diagnosis.Findings.Select(f => f.Summary)).And.Contain(state.Diagnosis.Findings[0].Evidence);
+        GetValues(page, "facts").Should().Equal(
+            "Writable: Yes", "Leader: m2 (since 2026-02-27 22:00)", "Term: 12083", "Failure tolerance: 0 (3 voting members)",
+            "Split brain: No (stale leader only)");
         page.Should().ContainAll(state.Diagnosis.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
         page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes stalled</span>");
+    }
+
+    [Fact]
+    public void Page_leads_with_facts_then_the_first_step_one_endpoint_table_and_the_incident()
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
+
+        var page = RenderPage(recorder.LatestReport!);
+
+        new[] { "<dl class=\"facts\"", "First step:", "<table class=\"endpoints\"", "<h3>Findings", "<details class=\"incident\"" }
+            .Select(text => page.IndexOf(text, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
+        page.Should().Contain("<table class=\"endpoints\"", Exactly.Once()).And.Contain(recorder.LatestIncident.Sentence, Exactly.Once());
+        page.Should().Contain("<strong>m1</strong> <span class=\"role\">claims leadership<")
+            .And.Contain("<strong>m2</strong> <span class=\"role\">leader<");
+    }
+
+    [Fact]
+    public void Previous_leader_is_named_even_if_its_claim_predates_the_member_list()
+    {
+        var state = TestClusters.Healthy() with { PreviousLeader = new LeaderClaim(3, "", "", 1) };
+
+        GetValues(RenderPage(TestClusters.CreateReport(state)), "facts").Should().Contain("Leader: m1 (previously m3)");
+    }
+
+    [Fact]
+    public void Facts_show_a_lost_quorum()
+    {
+        var page = RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 0, 1, 2)));
+
+        GetValues(page, "facts").Should().Contain(["Writable: No", "Leader: None", "Failure tolerance: Quorum lost (3 voting members)"]);
+        GetValues(page, "values evidence").Should().Equal("Last error: no leader");
+        page.Should().Contain("<dt>Last error</dt><dd class=\"\">Connect: Connection refused</dd>");
+    }
+
+    [Fact]
+    public void Stalled_member_shows_its_evidence_as_labeled_values()
+    {
+        var behind = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 2) with { RaftIndex = 4, RaftAppliedIndex = 4 });
+        var state = TestClusters.CreateState(
+            [behind, .. TestClusters.HungLeader().Probes.Endpoints.Skip(1)],
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log));
+
+        var page = RenderPage(TestClusters.CreateReport(state));
+
+        GetValues(page, "values evidence").Should().Equal("Stall location: WAL", "Entries behind: 6");
+        GetValues(page, "values member").Should().Contain(["ID: 1", "Version: 3.5.16", "Raft index: 4", "Applied: 4"]);
     }
 
     [Fact]
@@ -121,7 +173,7 @@ public sealed class StatusPageTests
         var page = RenderPage(state with { Incidents = recorder.History.Incidents });
 
         var list = page[page.IndexOf("<ul class=\"findings", StringComparison.Ordinal)..page.IndexOf("</ul>", StringComparison.Ordinal)];
-        list.Should().NotContain("<details");
+        list.Should().Contain("<summary>m1:2379 (m1) is down", "only the evidence is collapsed");
         new[] { "writes fail on all endpoints", "quorum lost", "m1:2379 (m1) is down" }
             .Select(text => list.IndexOf(text, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
         page.Should().Contain("<div class=\"drawing\"");
@@ -137,18 +189,16 @@ public sealed class StatusPageTests
             RenderPage(new ClusterReport(diagnosis with { Findings = [other, .. diagnosis.Findings.Skip(1)] })));
 
         page.Should().Contain($"<p class=\"now\"><strong>First step:</strong> {diagnosis.FirstStep!.Text}</p>")
-            .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> check <m1></p>");
+            .And.Contain($"{other.Evidence}</p></details><p class=\"now\"><strong>Then:</strong> check <m1></p>");
     }
 
     [Fact]
-    public void Unhealthy_endpoints_are_listed_first_and_expanded()
+    public void Unhealthy_endpoints_are_listed_first()
     {
         var page = RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 1, 3)));
 
-        page.Split("<details class=\"endpoint ").Skip(1).Select(card => card[..card.IndexOf('>', StringComparison.Ordinal)])
-            .Should().Equal(
-            "warning\" data-key=\"warning prod m3:2379\" open", "ok\" data-key=\"ok prod m1:2379\"",
-            "ok\" data-key=\"ok prod m2:2379\"");
+        Regex.Matches(page, "<tbody data-level=\"(.*?)\">.*?<strong>(.*?)<").Select(m => $"{m.Groups[2]} {m.Groups[1]}")
+            .Should().Equal("m3 warning", "m1 ok", "m2 ok");
     }
 
     /// <summary>Two durations that differ by a few seconds would be confusing.</summary>
@@ -163,13 +213,13 @@ public sealed class StatusPageTests
         var page = RenderPage(TestClusters.CreateReport(TestClusters.HungLeader()) with { Incidents = recorder.History.Incidents });
 
         page.Should().Contain("have failed for 38 s");
-        System.Text.RegularExpressions.Regex.Matches(page, "for ([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
+        Regex.Matches(page, "(?:for |>)([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
             .Should().Equal("38 s");
         page.Should().Contain("since 02:59:55");
     }
 
     [Fact]
-    public void Latency_strip_has_a_time_axis()
+    public void Latency_strip_has_its_time_range_outside_the_drawing()
     {
         var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
         ProbeResult[] recent =
@@ -183,7 +233,7 @@ public sealed class StatusPageTests
             Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
 
-        page.Should().Contain(">03:04:55</text>").And.Contain("<text x=\"48\" y=\"37\">03:01</text>").And.Contain(">03:03</text>");
+        page.Should().Contain("</svg><small>put, 03:00:00 to 03:04:55</small>");
     }
 
     [Fact]
@@ -211,6 +261,13 @@ public sealed class StatusPageTests
 
         page.Should().Contain($"<td data-of=\"First (UTC)\">{expectedFirst}</td>");
     }
+
+    /// <summary>Returns the entries of the first description list with the given class, as "label: value (note)".</summary>
+    private static IEnumerable<string> GetValues(string page, string cssClass) => Regex
+        .Matches(
+            Regex.Match(page, $"<dl class=\"{cssClass}\">.*?</dl>").Value,
+            "<dt>(.*?)</dt><dd[^>]*>(.*?)</dd>(?:<dd class=\"note\">(.*?)</dd>)?")
+        .Select(m => $"{m.Groups[1]}: {m.Groups[2]}{(m.Groups[3].Success ? $" ({m.Groups[3]})" : "")}");
 
     private static string RenderPage(ClusterReport report, string configuration = "clusters: []") =>
         new StatusPageRenderer("1.0.0", "/metrics").Render([report], null, configuration)!;

@@ -1,0 +1,72 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Incidents;
+
+namespace EtcdProbeExporter.StatusPage;
+
+/// <summary>Selects the facts that lead a cluster's section: writability, leader, term, failure tolerance and split brain.</summary>
+internal static class ClusterFacts
+{
+    private const string Unknown = "Unknown";
+
+    public static IReadOnlyList<LabeledValue> Create(ClusterState state) =>
+    [
+        state.Probes.IsWritable switch
+        {
+            true => new LabeledValue("Writable", "Yes", Severity.Info),
+            false => new LabeledValue("Writable", "No", Severity.Critical),
+            null => new LabeledValue("Writable", Unknown, Note: "writes not probed"),
+        },
+        CreateLeader(state),
+        new LabeledValue("Term", state.View.MaxTerm?.ToString() ?? Unknown),
+        CreateFailureTolerance(state.View),
+        CreateSplitBrain(state),
+    ];
+
+    private static LabeledValue CreateLeader(ClusterState state)
+    {
+        const string Label = "Leader";
+        var view = state.View;
+        if (!state.Probes.HasMembers)
+        {
+            return new(Label, Unknown, Note: "no member is probed directly");
+        }
+
+        string[] history =
+        [
+            state.LeaderSince is { } since ? $"since {TimeFormat.FormatRecent(since, state.TakenAt)}" : "",
+            state.PreviousLeader is { } previous ? $"previously {TimelineEventFactory.GetLeaderName(previous, state)}" : "",
+        ];
+        var note = string.Join(", ", history.Where(part => part.Length > 0));
+        return view.Leader is { } leader ? new(Label, TimelineEventFactory.GetLeaderName(leader, state), Note: note)
+            : view.HasLeader == false ? new(Label, "None", Severity.Critical, note)
+            : new(Label, Unknown, Note: note);
+    }
+
+    private static LabeledValue CreateFailureTolerance(ClusterView view)
+    {
+        const string Label = "Failure tolerance";
+        var voters = view.Voters?.Count;
+        var note = voters is null ? "" : $"{voters} voting {(voters == 1 ? "member" : "members")}";
+        return view.FailureTolerance switch
+        {
+            null => new(Label, Unknown, Note: note),
+            < 0 => new(Label, "Quorum lost", Severity.Critical, note),
+            0 when voters > 2 => new(Label, "0", Severity.Warning, note), // A smaller cluster tolerates no failure by design.
+            { } tolerance => new(Label, tolerance.ToString(), Note: note),
+        };
+    }
+
+    private static LabeledValue CreateSplitBrain(ClusterState state)
+    {
+        const string Label = "Split brain";
+        return state.SplitBrain.State switch
+        {
+            SplitBrainState.Confirmed => new(Label, "Confirmed", Severity.Critical),
+            SplitBrainState.Suspected => new(Label, "Suspected", Severity.Warning),
+            SplitBrainState.StaleLeader => new(Label, "No", Note: "stale leader only"),
+            _ => new(Label, state.View.Members.Count > 0 ? "No" : Unknown),
+        };
+    }
+}

@@ -1,0 +1,109 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Reports;
+
+namespace EtcdProbeExporter.StatusPage;
+
+/// <summary>
+/// Renders a cluster's endpoints as one table, most severe state first, followed by the cluster probe. Each endpoint has a row of probe
+/// results and a row of labeled values.
+/// </summary>
+internal static class EndpointSection
+{
+    private const int FirstOperationColumn = 3; // The preceding columns are endpoint, name and state.
+
+    private static readonly string[] OperationColumns = [.. EndpointTable.ProbeColumns.Skip(FirstOperationColumn)];
+
+    public static void Write(HtmlBuilder html, ClusterReport cluster)
+    {
+        html.AddLiteral("<table class=\"endpoints\" aria-label=\"Endpoints\">\n<thead><tr>");
+        foreach (var column in (string[])["Endpoint", "State", .. OperationColumns, "Recent latency"])
+        {
+            html.Add($"<th scope=\"col\">{column}</th>");
+        }
+
+        html.AddLiteral("</tr></thead>\n");
+        foreach (var endpoint in EndpointTable.OrderBySeverity(cluster.State))
+        {
+            WriteEndpoint(html, endpoint, cluster);
+        }
+
+        WriteClusterProbe(html, cluster.State.Probes);
+        html.AddLiteral("</table>\n");
+    }
+
+    private static void WriteEndpoint(HtmlBuilder html, EndpointHealth endpoint, ClusterReport cluster)
+    {
+        var row = EndpointTable.CreateProbeRow(endpoint, cluster.State);
+        var level = EndpointTable.GetSeverity(endpoint, cluster.State);
+        var (address, name, cssClass) = (row[0].Text, row[1].Text, SeverityStyle.GetCssClass(level));
+        html.Add($"<tbody data-level=\"{cssClass}\"><tr><th scope=\"row\"><strong>{(name.Length > 0 ? name : address)}</strong>");
+        if (GetRole(endpoint, cluster.State) is { } role)
+        {
+            html.Add($" <span class=\"role\">{role}</span>");
+        }
+
+        html.Add($"<small>{(name.Length > 0 ? address : "")}</small></th><td class=\"state\" title=\"{endpoint.State.Label()}\">");
+        html.Add($"<span class=\"badge {cssClass}\">{endpoint.Traits.DisplayName}</span>");
+        if (level != Severity.Info)
+        {
+            html.Add($"<small>since {TimeFormat.FormatRecent(GetStateSince(endpoint, cluster), cluster.TakenAt)}</small>");
+        }
+
+        html.AddLiteral("</td>");
+        WriteResults(html, row.Skip(FirstOperationColumn), endpoint.Probes.Operations);
+        html.Add($"</tr>\n<tr class=\"more\"><td colspan=\"{OperationColumns.Length + 3}\">");
+        LabeledValue.WriteList(html, "values evidence", EndpointFacts.GetEvidence(endpoint, cluster.State));
+        LabeledValue.WriteList(html, "values member", EndpointFacts.GetMemberStatus(endpoint));
+        html.AddLiteral("</td></tr></tbody>\n");
+    }
+
+    private static void WriteClusterProbe(HtmlBuilder html, ClusterSnapshot probes)
+    {
+        if (probes.Operations.All(o => o.Last is null))
+        {
+            return;
+        }
+
+        var cells =
+            new[] { ProbeOperation.Put, ProbeOperation.Get }.Select(kind => probes.Operations.FirstOrDefault(o => o.Operation == kind))
+            .Select(
+                o => new TableCell(DisplayFormat.FormatInFlightOrLatest(o), o?.Last is { Succeeded: false } ? Severity.Critical : null));
+        html.AddLiteral("<tbody><tr><th scope=\"row\"><strong>Cluster probe</strong><small>with failover</small></th>")
+            .AddLiteral("<td class=\"state\"></td>");
+        WriteResults(html, cells.Concat(Enumerable.Repeat(new TableCell(""), OperationColumns.Length)), probes.Operations);
+        html.AddLiteral("</tr></tbody>\n");
+    }
+
+    private static void WriteResults(HtmlBuilder html, IEnumerable<TableCell> cells, IReadOnlyList<OperationSnapshot> operations)
+    {
+        foreach (var (cell, column) in cells.Zip(OperationColumns))
+        {
+            html.Add($"<td data-of=\"{column}\" class=\"{SeverityStyle.GetCssClass(cell.Level)}\">{cell.Text}</td>");
+        }
+
+        html.AddLiteral("<td class=\"recent\">");
+        LatencyStrip.Write(html, operations);
+        html.AddLiteral("</td>");
+    }
+
+    private static string? GetRole(EndpointHealth endpoint, ClusterState state) => endpoint.Probes.Status switch
+    {
+        _ when !endpoint.Probes.Kind.RepresentsMember() => null,
+        { ClaimsLeadership: true } status => status.MemberId == state.View.Leader?.MemberId ? "leader" : "claims leadership",
+        { IsLearner: true } when endpoint.State != EndpointState.Learner => "learner",
+        _ => null,
+    };
+
+    /// <summary>
+    /// Returns when the endpoint's state began. The open incident's time is preferred, because it counts from the first failed request.
+    /// </summary>
+    private static DateTimeOffset GetStateSince(EndpointHealth endpoint, ClusterReport cluster) =>
+        cluster.Incident?.Faults.Where(f => f.Until is null && f.Endpoint == endpoint.Label).Min(f => (DateTimeOffset?)f.Since)
+            ?? endpoint.Since;
+}
