@@ -68,16 +68,20 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// <summary>
     /// Selects the step to take first. It prefers a change to waiting, an etcd problem to an exporter problem, a higher severity to a lower
     /// one, and a quick action to a slow one. Without quorum, severity is ignored, because only the time to bring a member back matters.
-    /// A finding that explains why the whole cluster has no leader precedes all of these.
+    /// Among read-only steps, a specific symptom precedes a vague one, and investigating precedes waiting.
+    /// Findings that put data at risk, or that explain why the whole cluster has no leader, precede all of these.
     /// </summary>
     public static FirstStep? SelectMostUrgent(IReadOnlyList<Finding> findings, ClusterState state) => findings
         .Where(finding => finding is { Step: not null, Cause: not null })
-        .OrderBy(finding => !ExplainsOutage(finding, findings, state) && !PreventsRecovery(finding, findings, state))
+        .OrderBy(finding => finding.Cause != EndpointCauses.InOriginalCluster)
+        .ThenBy(finding => !ExplainsOutage(finding, findings, state) && !PreventsRecovery(finding, findings, state))
         .ThenBy(finding => !finding.IsFault)
         .ThenBy(finding => finding.Cause!.Specificity == Specificity.Consequence)
         .ThenBy(finding => finding.Step!.IsPassive)
         .ThenBy(finding => finding.Cause!.IsExporterSide)
         .ThenBy(finding => state.View.FailureTolerance < 0 || state.Probes.IsWritable == false ? Severity.Critical : finding.Level)
+        .ThenBy(finding => finding.Step!.IsPassive ? finding.Cause!.Specificity : Specificity.Specific)
+        .ThenBy(finding => finding.Step!.Action == RemediationAction.Wait)
         .ThenBy(finding => finding.Step!.Action)
         .ThenBy(finding => finding.Cause != ClusterCauses.NoLeader) // Its step is more specific than that of the failures it causes.
         .FirstOrDefault()?.Step;
@@ -111,14 +115,15 @@ internal sealed record FirstStep(Cause Cause, string Text)
         && !findings.Any(other => other.Cause == EndpointCauses.Down);
 
     /// <summary>
-    /// Whether the finding is not a fault itself, but keeps a missing member from running: a full disk, or an added member that is the only
-    /// reason for the reduced failure tolerance.
+    /// Whether the finding is not a fault itself, but keeps a missing member from running: a full disk, or an added member that has not
+    /// joined while no listed member has a fault.
     /// </summary>
     private static bool PreventsRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state) =>
         (finding.Cause == LatentCauses.DiskFull && findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
             && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk))
         || (finding.Cause == LatentCauses.NeverStarted && state.View.FailureTolerance <= 0
-            && findings.All(other => !other.IsFault || other.Cause?.Specificity == Specificity.Consequence));
+            && findings.All(other => !other.IsFault || other.Cause?.Specificity == Specificity.Consequence
+                || (other.Endpoint is { } endpoint && state.View.Mismatch.NotInMemberList.Contains(endpoint))));
 
     /// <summary>
     /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that

@@ -32,6 +32,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private ImmutableList<RecordedRestore> _restores = [];
     private IReadOnlyList<ClusterMember>? _memberList;
     private IReadOnlyList<IReadOnlyList<ClusterMember>> _supersededLists = [];
+    private ulong? _previousClusterId;
     private ulong? _clusterId;
     private Instant? _leaderlessSince;
 
@@ -60,6 +61,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             LeaderSince = view.Leader is null ? null : _leadership.LastLeader?.Since,
             PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
             Violations = _violations,
+            PreviousClusterId = _previousClusterId,
             Restores = _restores,
             Changes = new ClusterStateChanges(leadershipChanges, consistency.All)
             {
@@ -114,6 +116,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             return null;
         }
 
+        _previousClusterId = previousId;
         _memberList = null;
         ResetHistory();
         return new ClusterIdChange(previousId, id);

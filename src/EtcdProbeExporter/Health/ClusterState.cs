@@ -29,6 +29,9 @@ internal sealed record ClusterState(
     /// </summary>
     public LeaderClaim? PreviousLeader { get; init; }
 
+    /// <summary>The ID that the cluster had before it last changed, or null if the exporter has seen no change.</summary>
+    public ulong? PreviousClusterId { get; init; }
+
     /// <summary>The result of the latest hash comparison between the members, or null if there has been none.</summary>
     public HashComparisonResult? HashComparison { get; init; }
 

@@ -76,7 +76,7 @@ public sealed class FindingsTests
                 + "serializable read and status succeed"),
             (Severity.Warning,
                 "EtcdFaultToleranceExhausted",
-                "m1 is already out of the quorum, and the failure of another member will stop all writes: "
+                "m1 is unavailable, so the failure of another member may stop all writes: "
                 + "2 of 3 voting members participate, and quorum requires 2. Unavailable: "
                 + "m1 (disk stalled)"),
             (Severity.Warning,

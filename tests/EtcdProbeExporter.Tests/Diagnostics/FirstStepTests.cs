@@ -3,6 +3,8 @@ using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -41,6 +43,43 @@ public sealed class FirstStepTests
         var state = healthy with { Probes = TestClusters.CreateSnapshot(healthy.Probes.Endpoints, writable: false, FailureReason.Timeout) };
 
         Diagnosis.Diagnose(state).Findings[0].StepText.Should().StartWith("Repair the first problem shown on the status page");
+    }
+
+    [Fact]
+    public void Unresponsive_member_is_investigated_before_a_slow_one()
+    {
+        var healthy = TestClusters.Healthy().Probes.Endpoints;
+        var state = TestClusters.CreateState(
+            healthy, stateOverrides: [(1, EndpointState.Slow, null), (2, EndpointState.Unresponsive, null)]);
+
+        Diagnosis.Diagnose(state).FirstStep!.Endpoint.Should().Be("m2:2379");
+    }
+
+    /// <summary>Two members lost their data and bootstrapped an empty cluster (etcd issue 12227).</summary>
+    [Theory]
+    [InlineData(true, "original_cluster")]
+    [InlineData(false, "foreign")]
+    public void Member_that_kept_the_previous_cluster_ID_is_not_called_a_wrong_address(bool hasIdChanged, string cause)
+    {
+        var healthy = TestClusters.Healthy().Probes.Endpoints;
+        var survivor = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 0) with { ClusterId = 77 });
+        var state = TestClusters.CreateState([survivor, .. healthy.Skip(1)]) with { PreviousClusterId = hasIdChanged ? 77UL : null };
+
+        Diagnosis.Diagnose(state).FirstStep!.Cause.Name.Should().Be(cause);
+    }
+
+    [Theory]
+    [InlineData(FailureReason.Connect, "connection refused")]
+    [InlineData(FailureReason.Timeout, "timeout")]
+    internal void Member_that_was_removed_and_added_again_is_started_instead_of_unconfigured(FailureReason reason, string detail)
+    {
+        ProbeOperation[] all = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
+        ClusterMember[] list = [.. TestMembers.MemberList(2), new ClusterMember(9, "", [], false)];
+        var others = TestClusters.Healthy().Probes.Endpoints.Take(2).Select(e => e with { Members = list });
+        var replaced = TestClusters.CreateEndpoint(3, null, 3, [.. all.Select(o => (o, reason, detail))]);
+        var state = TestClusters.CreateState([.. others, replaced]);
+
+        Diagnosis.Diagnose(state).FirstStep!.Text.Should().Contain("--initial-cluster-state=existing");
     }
 
     [Fact]

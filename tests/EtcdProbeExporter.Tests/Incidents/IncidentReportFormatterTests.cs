@@ -31,9 +31,8 @@ public sealed class IncidentReportFormatterTests
                           and get timed out after 5.00 s; serializable read and status succeed
               also        02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
                           (m2) at term 12083
-              also        03:00:02 m1 is already out of the quorum, and the failure of another member will stop
-                          all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: m1
-                          (disk stalled)
+              also        03:00:02 m1 is unavailable, so the failure of another member may stop all writes: 2 of
+                          3 voting members participate, and quorum requires 2. Unavailable: m1 (disk stalled)
               impact      1 probe write failed; writes through m1 failed for 27 s; the slowest successful write
                           took 300 ms
               ended by    m1:2379 (m1) is healthy again

@@ -27,8 +27,8 @@ public sealed class StatusTextFormatterTests
             CRITICAL  m1:2379 (m1) is not completing writes (write_stalled): raft index
                       stopped at 10; put and get timed out after 5.00 s; serializable read
                       and status succeed [EtcdEndpointWriteStalled]
-            WARNING   m1 is already out of the quorum, and the failure of another member
-                      will stop all writes [EtcdFaultToleranceExhausted]
+            WARNING   m1 is unavailable, so the failure of another member may stop all
+                      writes [EtcdFaultToleranceExhausted]
             WARNING   m1:2379 (m1) is a stale leader at term 12082, and the cluster follows
                       m2:2379 (m2) at term 12083 [EtcdStaleLeader]
             runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled

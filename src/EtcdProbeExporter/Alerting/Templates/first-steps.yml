@@ -118,6 +118,7 @@ EtcdMemberListMismatch:
   never_started: "Start the newly added member with --initial-cluster-state=existing. Unless it is a learner, it already counts toward the quorum size."
   learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
   duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
+  original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
   foreign, foreign_cluster: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
   otherwise: "Compare etcdctl member list with the exporter's endpoints. Correct the exporter's configuration, not the member list."
 EtcdNoLeader:

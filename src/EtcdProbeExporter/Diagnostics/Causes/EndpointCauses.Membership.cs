@@ -12,6 +12,7 @@ internal static partial class EndpointCauses
     /// <summary>See <see cref="MemberProgress.WasLeaderless"/>.</summary>
     public static readonly TimeSpan CatchUpGracePeriod = TimeSpan.FromSeconds(30);
 
+    // A member that has not started yet may be the replacement, which will use the same endpoint.
     public static readonly Cause Removed =
         new("removed", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
@@ -22,8 +23,18 @@ internal static partial class EndpointCauses
             State = EndpointState.Unreachable,
             IsExporterSide = true,
             Condition = static (endpoint, cluster) => endpoint is { Probes.LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
-                && cluster.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id),
+                && cluster.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id && !member.NeverStarted),
         };
+
+    // Members that lose their data and bootstrap again form an empty cluster. This member may then hold the only copy of the data.
+    public static readonly Cause InOriginalCluster = new("original_cluster", AlertCatalog.MemberListMismatch, RemediationAction.Look)
+    {
+        RequiredEvidence = "The member kept its cluster ID, while most endpoints changed to a new one.",
+        PresentTense = "is in the original cluster, but the other endpoints form a new one",
+        PastTense = "was in the original cluster, but the other endpoints formed a new one",
+        State = EndpointState.Foreign,
+        Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
+    };
 
     public static readonly Cause ForeignCluster =
         new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)

@@ -78,6 +78,7 @@ internal static partial class EndpointCauses
             CorruptAlarm,
 
             // Foreign.
+            InOriginalCluster,
             ForeignCluster,
 
             // Write stall in the WAL or the backend. A member that still responds to heartbeats has no stalled disk.
