@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
 
@@ -10,7 +11,8 @@ namespace EtcdProbeExporter.Probing;
 /// </summary>
 /// <remarks>
 /// Reads keep their schedule. A stalled member cannot serve a linearizable read once any client has written, and a failed read or put
-/// restores the full rate until that probe succeeds again.
+/// restores the full rate until that probe succeeds again. Occasional timeouts on the slow member are exempt, because the full rate
+/// causes them and would otherwise never be reduced. The put that timed out is still repeated on its next tick.
 /// </remarks>
 internal sealed class WriteBackoff(TimeProvider time)
 {
@@ -20,31 +22,30 @@ internal sealed class WriteBackoff(TimeProvider time)
     /// </summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(30);
 
-    /// <summary>The number of slow puts that must succeed, so that the recovery from a stall does not count as a slow disk.</summary>
-    private const int MinSlowPuts = 5;
+    /// <summary>The number of slow requests that must succeed, so that recovery from a stall does not count as a slow disk.</summary>
+    private const int MinSlowRequests = 5;
 
-    private static readonly TimeSpan SlowPutThreshold = TimeSpan.FromSeconds(1);
+    /// <summary>Applies to the whole duration. The network baseline comes from reads, which a saturated disk delays too.</summary>
+    private static readonly TimeSpan SlowThreshold = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long puts must be slow. Shorter episodes are measured at the full rate.</summary>
+    /// <summary>How long requests must be slow. Shorter episodes are measured at the full rate.</summary>
     private static readonly TimeSpan MinSlowDuration = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long timeouts on a slow member are exempt after its last successful put or read.</summary>
+    private static readonly TimeSpan TimeoutGracePeriod = TimeSpan.FromSeconds(20);
+
     private readonly Lock _lock = new();
-    private readonly Dictionary<EndpointAddress, SlowPuts> _slowEndpoints = [];
-    private readonly HashSet<(EndpointAddress, ProbeOperation)> _failingProbes = [];
+    private readonly Dictionary<EndpointAddress, SlowRequests> _slowEndpoints = [];
+    private readonly Dictionary<(EndpointAddress? Endpoint, ProbeOperation), FailureReason> _failingProbes = [];
 
     /// <inheritdoc cref="ProbeObserver"/>
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
-        if (endpoint is null)
-        {
-            return;
-        }
-
         if (probeEvent is ProbeEvent.Finished { Result: { Operation: ProbeOperation.Put or ProbeOperation.Get } result })
         {
             Record(endpoint, result);
         }
-        else if (probeEvent is ProbeEvent.ProbingStopped)
+        else if (probeEvent is ProbeEvent.ProbingStopped && endpoint is not null)
         {
             Remove(endpoint);
         }
@@ -63,39 +64,52 @@ internal sealed class WriteBackoff(TimeProvider time)
     {
         lock (_lock)
         {
-            return _slowEndpoints.Count > 0 && _failingProbes.Count == 0 && _slowEndpoints.Values.Any(IsPersistent);
+            return _slowEndpoints.Count > 0 && _slowEndpoints.Values.Any(IsPersistent)
+                && _failingProbes.All(probe => probe.Value == FailureReason.Timeout && IsSlowButServing(probe.Key.Endpoint));
         }
     }
 
-    // The last condition ignores an endpoint that is no longer written to, such as a member that was replaced by a learner.
-    private bool IsPersistent(SlowPuts puts) =>
-        puts.Count >= MinSlowPuts && puts.LastEndedAt - puts.FirstSentAt >= MinSlowDuration && time.Now() - puts.LastEndedAt < Period * 2;
+    private bool IsSlowButServing(EndpointAddress? endpoint) =>
+        endpoint is not null && _slowEndpoints.TryGetValue(endpoint, out var slow) && time.Now() - slow.LastServedAt < TimeoutGracePeriod;
 
-    private void Record(EndpointAddress endpoint, ProbeResult result)
+    // The last condition ignores an endpoint that is no longer written to, such as a member that was replaced by a learner.
+    private bool IsPersistent(SlowRequests slow) =>
+        slow.Count >= MinSlowRequests && slow.LastEndedAt - slow.FirstSentAt >= MinSlowDuration
+        && time.Now() - slow.LastEndedAt < Period * 2;
+
+    private void Record(EndpointAddress? endpoint, ProbeResult result)
     {
         lock (_lock)
         {
-            if (!result.Succeeded)
+            if (result.Failure is { } reason)
             {
-                _failingProbes.Add((endpoint, result.Operation));
+                _failingProbes[(endpoint, result.Operation)] = reason;
                 return;
             }
 
             _failingProbes.Remove((endpoint, result.Operation));
-            if (result.Operation != ProbeOperation.Put)
+            if (endpoint is not null)
             {
-                return;
+                RecordSuccess(endpoint, result);
             }
+        }
+    }
 
-            if (result.ExcessLatency < SlowPutThreshold)
-            {
-                _slowEndpoints.Remove(endpoint);
-                return;
-            }
-
-            _slowEndpoints[endpoint] = _slowEndpoints.TryGetValue(endpoint, out var earlier)
-                ? new SlowPuts(earlier.Count + 1, earlier.FirstSentAt, result.EndedAt)
-                : new SlowPuts(1, result.SentAt, result.EndedAt);
+    private void RecordSuccess(EndpointAddress endpoint, ProbeResult result)
+    {
+        var isSlow = _slowEndpoints.TryGetValue(endpoint, out var slow);
+        if (result.Duration >= SlowThreshold)
+        {
+            var firstSentAt = isSlow ? slow.FirstSentAt : result.SentAt;
+            _slowEndpoints[endpoint] = new SlowRequests(slow.Count + 1, firstSentAt, result.EndedAt, result.EndedAt);
+        }
+        else if (result.Operation == ProbeOperation.Put)
+        {
+            _slowEndpoints.Remove(endpoint);
+        }
+        else if (isSlow)
+        {
+            _slowEndpoints[endpoint] = slow with { LastServedAt = result.EndedAt };
         }
     }
 
@@ -109,6 +123,7 @@ internal sealed class WriteBackoff(TimeProvider time)
         }
     }
 
-    /// <summary>The slow puts that have succeeded through one endpoint since its last fast put.</summary>
-    private readonly record struct SlowPuts(int Count, Instant FirstSentAt, Instant LastEndedAt);
+    /// <summary>The slow puts and reads that have succeeded through one endpoint since its last fast put.</summary>
+    /// <param name="LastServedAt">When the latest successful put or linearizable read ended.</param>
+    private readonly record struct SlowRequests(int Count, Instant FirstSentAt, Instant LastEndedAt, Instant LastServedAt);
 }

@@ -24,12 +24,25 @@ public sealed class WriteBackoffTests
     [InlineData(1.2, 0, 13, true)]
     [InlineData(1.2, 0, 12, false)] // Less than a minute.
     [InlineData(0.9, 0, 30, false)]
-    [InlineData(1.2, 1.1, 30, false)] // A slow network, not a slow disk.
+    [InlineData(4, 3.5, 13, true)] // Reads are slow too.
     public void Backoff_starts_after_a_minute_of_slow_puts(double seconds, double baselineSeconds, int puts, bool expected)
     {
         RunPuts(puts, seconds, baselineSeconds);
 
         IsBackingOff.Should().Be(expected);
+    }
+
+    [Fact]
+    public void Slow_reads_start_the_backoff_while_puts_time_out()
+    {
+        for (var i = 0; i < 13; i++)
+        {
+            _time.Advance(Interval);
+            Report(SlowMember, CreatePut(5) with { Failure = FailureReason.Timeout });
+            Report(SlowMember, CreatePut(3) with { Operation = ProbeOperation.Get });
+        }
+
+        IsBackingOff.Should().BeTrue();
     }
 
     [Fact]
@@ -70,7 +83,7 @@ public sealed class WriteBackoffTests
     [Theory]
     [InlineData(ProbeOperation.Get)]
     [InlineData(ProbeOperation.Put)]
-    internal void Failure_on_any_endpoint_restores_the_full_rate_until_that_probe_succeeds(ProbeOperation operation)
+    internal void Failure_on_another_endpoint_restores_the_full_rate_until_that_probe_succeeds(ProbeOperation operation)
     {
         RunPuts(13, seconds: 1.2);
 
@@ -80,6 +93,41 @@ public sealed class WriteBackoffTests
 
         Report(OtherMember, CreatePut(0) with { Operation = operation });
         IsBackingOff.Should().BeTrue();
+    }
+
+    [Fact]
+    public void Timeouts_on_the_slow_member_restore_the_full_rate_once_it_serves_nothing()
+    {
+        RunPuts(13, seconds: 1.2);
+        Report(SlowMember, CreatePut(5) with { Failure = FailureReason.Timeout });
+        _time.Advance(Interval * 3);
+        Report(SlowMember, CreatePut(3) with { Operation = ProbeOperation.Get });
+
+        _time.Advance(Interval * 3);
+        IsBackingOff.Should().BeTrue();
+
+        _time.Advance(Interval);
+        IsBackingOff.Should().BeFalse();
+    }
+
+    [Fact]
+    public void Error_on_the_slow_member_restores_the_full_rate()
+    {
+        RunPuts(13, seconds: 1.2);
+
+        Report(SlowMember, CreatePut(0) with { Operation = ProbeOperation.Get, Failure = FailureReason.NoLeader });
+
+        IsBackingOff.Should().BeFalse();
+    }
+
+    [Fact]
+    public void Cluster_probe_timeout_restores_the_full_rate()
+    {
+        RunPuts(13, seconds: 1.2);
+
+        Report(null, CreatePut(5) with { Operation = ProbeOperation.Get, Failure = FailureReason.Timeout });
+
+        IsBackingOff.Should().BeFalse();
     }
 
     [Fact]
@@ -162,7 +210,7 @@ public sealed class WriteBackoffTests
         }
     }
 
-    private void Report(EndpointAddress endpoint, ProbeResult result) => _backoff.OnProbeEvent(endpoint, new ProbeEvent.Finished(result));
+    private void Report(EndpointAddress? endpoint, ProbeResult result) => _backoff.OnProbeEvent(endpoint, new ProbeEvent.Finished(result));
 
     /// <summary>Creates a successful put that ends now.</summary>
     private ProbeResult CreatePut(double seconds) => new()
