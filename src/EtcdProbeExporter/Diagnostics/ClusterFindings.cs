@@ -127,7 +127,9 @@ internal static class ClusterFindings
         var (put, get) = (state.Probes.GetClusterFailure(ProbeOperation.Put), state.Probes.GetClusterFailure(ProbeOperation.Get));
         if (view.FailureTolerance < 0)
         {
-            yield return CreateFault(ClusterCauses.QuorumLost, "quorum lost", QuorumMessages.DescribeQuorumLoss(state));
+            // A member that responds and completes no write may only be overloaded, and may still vote.
+            var summary = view.RespondingVoterCount < view.QuorumSize ? "quorum lost" : "quorum may be lost";
+            yield return CreateFault(ClusterCauses.QuorumLost, summary, QuorumMessages.DescribeQuorumLoss(state));
         }
 
         if (StallMessages.DescribeClusterApplyStall(state) is { } nothingApplied)

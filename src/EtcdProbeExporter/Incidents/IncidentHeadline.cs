@@ -126,6 +126,12 @@ internal static class IncidentHeadline
             return [isOngoing ? "Some writes fail, and others succeed" : "Some writes failed, and others succeeded"];
         }
 
+        // Several members may be a quorum, and the cluster probe takes up to one timeout to show that writes have stopped.
+        if (isOngoing && failing.Count(endpoint => endpoint is not null) > 1 && worst is not null)
+        {
+            return [DescribeEndpointOutage(worst, isWorstFailing, lasting)];
+        }
+
         return worst is null ? [isOngoing ? "Writes still succeed" : "Writes continued to succeed"]
             : [DescribeEndpointOutage(worst, isWorstFailing, lasting), isOngoing
                 ? "The cluster is still writable" : "The cluster remained writable"];

@@ -256,10 +256,7 @@ internal static class TimelineEventFactory
         }
     }
 
-    /// <summary>Returns the leader's display name. A claim has no name if it was recorded before the member list had one.</summary>
-    public static string GetLeaderName(LeaderClaim leader, ClusterState current) => leader.MemberName.Length > 0
-        ? MemberNames.Format(leader, current.View.MemberList)
-        : MemberNames.Format(leader.MemberId, current.View.MemberList);
+    private static string GetLeaderName(LeaderClaim leader, ClusterState current) => MemberNames.Format(leader, current.View.MemberList);
 
     // A member that was just removed is only in the previous list.
     private static string GetAlarmSubject(ulong id, ClusterState previous, ClusterState current) => id == 0 ? "the cluster"

@@ -36,10 +36,10 @@ internal static class ClusterFacts
         string[] history =
         [
             state.LeaderSince is { } since ? $"since {TimeFormat.FormatRecent(since, state.TakenAt)}" : "",
-            state.PreviousLeader is { } previous ? $"previously {TimelineEventFactory.GetLeaderName(previous, state)}" : "",
+            state.PreviousLeader is { } previous ? $"previously {MemberNames.Format(previous, view.MemberList)}" : "",
         ];
         var note = string.Join(", ", history.Where(part => part.Length > 0));
-        return view.Leader is { } leader ? new(Label, TimelineEventFactory.GetLeaderName(leader, state), Note: note)
+        return view.Leader is { } leader ? new(Label, MemberNames.Format(leader, view.MemberList), Note: note)
             : view.HasLeader == false ? new(Label, "None", Severity.Critical, note)
             : new(Label, Unknown, Note: note);
     }

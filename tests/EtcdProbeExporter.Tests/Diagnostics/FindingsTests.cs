@@ -128,6 +128,19 @@ public sealed class FindingsTests
         Diagnosis.Diagnose(state).Findings.Single(f => f.Runbook == "EtcdQuorumLost").Text.Should().Be($"quorum lost: {expected}");
     }
 
+    [Fact]
+    public void Responding_member_that_completes_no_write_does_not_prove_a_lost_quorum() =>
+        Diagnosis.Diagnose(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1, (ProbeOperation.Put, FailureReason.Timeout, "timeout"))],
+            writable: false,
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)))
+            .Findings.Single(f => f.Runbook == "EtcdQuorumLost").Summary.Should().Be("quorum may be lost");
+
+    [Fact]
+    public void Headline_does_not_call_the_cluster_writable_just_after_several_members_failed() =>
+        TestClusters.CreateReport(TestClusters.CreateState([.. Enumerable.Range(1, 3).Select(n => CreateRefusingEndpoint(n, 3))]))
+            .Headline.Should().StartWith("m1:2379 is down").And.NotContain("writable");
+
     /// <summary>Two of three members were just killed, so the last acknowledged write is still recent.</summary>
     [Fact]
     public void Acknowledged_writes_without_a_visible_quorum_report_members_as_apparently_unavailable()

@@ -13,8 +13,9 @@ internal static class MemberNames
             ? Format(member.Name, id, IsShared(member.Name, list) ? FindUniqueAddress(member, list) : null, list)
             : EtcdId.Format(id);
 
+    // A claim has no name if it was recorded before the member list had one.
     public static string Format(LeaderClaim leader, IReadOnlyList<ClusterMember>? list) =>
-        Format(leader.MemberName, leader.MemberId, leader.Endpoint, list);
+        leader.MemberName.Length > 0 ? Format(leader.MemberName, leader.MemberId, leader.Endpoint, list) : Format(leader.MemberId, list);
 
     public static string Format(string name, ulong id, string? endpoint, IReadOnlyList<ClusterMember>? list) =>
         name.Length > 0 && !IsShared(name, list) ? name
