@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
@@ -58,6 +59,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         string ResolvePlaceholder(string name) => name switch
         {
             "cluster" => state.Probes.Name,
+            "member" when cause == LatentCauses.NeverStarted => FormatUnstartedMembers(state.View),
             _ when endpoint is null => $"that {name}",
             "member" when member.Length > 0 => member,
             "node" => node,
@@ -150,6 +152,10 @@ internal sealed record FirstStep(Cause Cause, string Text)
         GateDenial.AnotherMember => "Leave the member running: a step for another member is pending or was just taken.",
         _ => "Leave the member running until repeated probes confirm the cause.",
     };
+
+    /// <summary>Lists the members that have no name yet by their peer URL.</summary>
+    private static string FormatUnstartedMembers(ClusterView view) => DisplayFormat.JoinNames(
+        [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]);
 
     private static IReadOnlyList<string> GetEndpointsLeaderLast(ClusterState state) =>
     [

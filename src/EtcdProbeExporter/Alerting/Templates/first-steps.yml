@@ -115,7 +115,7 @@ EtcdLeaseFailing:
 EtcdMemberListMismatch:
   not_probed, learner_not_probed: "Add the missing member to the exporter's endpoints for cluster {cluster}, or set discover: true to follow the member list."
   not_in_member_list: "Correct the exporter's configuration: delete the endpoint of the removed member."
-  never_started: "Start the newly added member with --initial-cluster-state=existing. Unless it is a learner, it already counts toward the quorum size."
+  never_started: "Start the newly added member {member} with --initial-cluster-state=existing. Unless it is a learner, it already counts toward the quorum size."
   learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
   duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
   original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
