@@ -18,6 +18,9 @@ internal static class RootCauseSelector
     /// <summary>A brief fault is not the cause of one that lasted at least this many times as long.</summary>
     private const int MomentaryFactor = 10;
 
+    /// <summary>The slow state outlasts its cause by ten probe intervals, so its duration counts less than that of other faults.</summary>
+    private const double SlowDiscount = 4;
+
     // The alerts of the consequences, most informative first.
     private static readonly List<string> ConsequenceOrder =
     [
@@ -45,7 +48,7 @@ internal static class RootCauseSelector
         var firstSince = all.Min(f => f.Since);
         var faults = all.ToLookup(f => f.Definition.Specificity);
         // When the leader is partitioned, all members lose their leader, but only the partitioned one stays without a leader.
-        var vague = faults[Specificity.Vague].MaxBy(f => f.Seconds);
+        var vague = faults[Specificity.Vague].MaxBy(f => f.Definition.State == EndpointState.Slow ? f.Seconds / SlowDiscount : f.Seconds);
         var candidates = faults[Specificity.Specific].Where(f => !IsMomentary(f, all) && (vague is null || !IsOutlasted(f, vague)))
             .ToList();
         var early = candidates.FindAll(f => f.Since - firstSince <= DetectionWindow);

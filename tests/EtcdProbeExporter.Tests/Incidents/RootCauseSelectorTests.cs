@@ -30,6 +30,8 @@ public sealed class RootCauseSelectorTests
     [InlineData("b no_leader", "a unreachable 0 1", "b no_leader 2 32", "the other member had recovered and the cluster had a leader")]
     [InlineData("a unreachable", "a unreachable 0 1", "b no_leader 2 10", "a short time without a leader may be the election")]
     [InlineData("a unreachable", "a unreachable 0 1", "a no_leader 2 60", "the member is still rejoining")]
+    [InlineData("b no_leader", "a slow 4 50", "b no_leader 0 24", "one put that timed out in the election keeps a member slow")]
+    [InlineData("a slow", "a slow 0 600", "b no_leader 300 5", "a brief election does not explain ten slow minutes")]
     [InlineData("a slow", "- EtcdNoLeader 0 9", "a slow 3 1", "a consequence is not a root cause")]
     public void Root_cause_is_the_fault_that_explains_the_others(string cause, string first, string second, string because)
     {
