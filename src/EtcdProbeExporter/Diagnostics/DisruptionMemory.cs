@@ -14,6 +14,8 @@ internal sealed record DisruptionMemory(TimeSpan Interval, TimeSpan Timeout)
     /// <summary>The memory of a single evaluation, such as that of <c>check</c>. No disruptive step passes the gate with it.</summary>
     public static readonly DisruptionMemory None = new(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(5));
 
+    private static readonly TimeSpan MinRememberedStall = TimeSpan.FromSeconds(3);
+
     /// <summary>How long evidence must hold. The minimum outlasts an election at etcd's default election timeout.</summary>
     public TimeSpan HoldDuration => (3 * Interval).AtLeast(TimeSpan.FromSeconds(3));
 
@@ -68,14 +70,14 @@ internal sealed record DisruptionMemory(TimeSpan Interval, TimeSpan Timeout)
     }
 
     /// <summary>
-    /// Remembers the disk stalls that have lasted for <see cref="HoldDuration"/>, whether or not the gate approved a stop. An operator may
-    /// stop the member in either case.
+    /// Remembers the disk stalls that have lasted for a few seconds, whether or not the gate has approved a stop. An operator may stop the
+    /// member in either case.
     /// </summary>
     public DisruptionMemory RecordDiskStalls(IEnumerable<Finding> findings, ClusterState state)
     {
         var recovered = StalledDisks.Keys.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true });
         var stalled = findings.Where(f => f.Cause == EndpointCauses.DiskStalled).Select(f => state.FindEndpoint(f.Endpoint)!)
-            .Where(e => e.StateDuration >= HoldDuration || StalledDisks.ContainsKey(e.Label)
+            .Where(e => e.StateDuration >= MinRememberedStall || StalledDisks.ContainsKey(e.Label)
                 || state.Probes.TakenAt - Suspects.GetValueOrDefault(e.Label)?.Since >= HoldDuration)
             .Select(e => KeyValuePair.Create(e.Label, state.Probes.TakenAt));
         return this with { StalledDisks = StalledDisks.RemoveRange(recovered).SetItems(stalled) };

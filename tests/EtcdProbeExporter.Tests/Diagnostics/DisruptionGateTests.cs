@@ -87,6 +87,18 @@ public sealed class DisruptionGateTests
     }
 
     [Fact]
+    public void Disk_stall_is_remembered_if_the_member_is_stopped_before_the_gate_approves()
+    {
+        var hung = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
+        var stalled = hung.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(8) };
+
+        var before = Diagnosis.Diagnose(hung with { Endpoints = [stalled, .. hung.Endpoints.Skip(1)] });
+        var after = Diagnosis.Diagnose(CreateCluster(Member.Down, Member.Healthy, Member.Healthy), before.Memory);
+
+        (before.FirstStep!.Action, after.FirstStep!.Cause).Should().Be((RemediationAction.Look, EndpointCauses.DownAfterDiskStall));
+    }
+
+    [Fact]
     public void Follower_is_not_stopped_if_its_metrics_are_unavailable()
     {
         var state = WithFirstEndpointSamples(
