@@ -13,6 +13,8 @@ internal static partial class ShippedFiles
     /// <summary>The name prefix of the embedded resources that are written to the output directory.</summary>
     private const string ResourcePrefix = "rules/";
 
+    private const string RunbookPrefix = ResourcePrefix + "runbooks/";
+
     /// <summary>Generates all files. Paths are relative to the output directory and use <c>/</c> as the separator.</summary>
     public static IReadOnlyList<(string Path, string Content)> Generate(RuleValues values) =>
     [
@@ -52,10 +54,12 @@ internal static partial class ShippedFiles
     [GeneratedRegex("""(?<before>"name": "exporter",.*?"hide": )\d""", RegexOptions.Singleline)]
     private static partial Regex ExporterVariableVisibilityRegex();
 
-    /// <summary>Returns the runbook of an alert as Markdown, or null if there is no runbook with that name.</summary>
-    public static string? FindRunbook(string alertName) =>
-        GetResourceNames().FirstOrDefault(name => name == $"{ResourcePrefix}runbooks/{alertName}.md") is { } name
-        ? ReadResource(name) : null;
+    /// <summary>Returns the names of the runbooks, the shared procedures and their index.</summary>
+    public static IEnumerable<string> GetRunbookNames() => GetResourceNames()
+        .Where(name => name.StartsWith(RunbookPrefix, StringComparison.Ordinal)).Select(name => name[RunbookPrefix.Length..^".md".Length]);
+
+    /// <summary>Returns a runbook as Markdown, or null if there is no runbook with that name.</summary>
+    public static string? FindRunbook(string name) => GetRunbookNames().Contains(name) ? ReadResource($"{RunbookPrefix}{name}.md") : null;
 
     /// <summary>Reads an embedded file from the <c>Templates</c> directory.</summary>
     public static string ReadTemplate(string name) => ReadResource("templates/" + name);

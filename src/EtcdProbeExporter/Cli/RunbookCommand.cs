@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Runbooks;
 
@@ -25,8 +24,9 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
     protected override string Usage => """
         Usage: etcd-probe-exporter runbook [NAME] [flags]
 
-        Prints the runbook for the alert NAME: the first step, followed by mitigation,
-        meaning and diagnosis. Without NAME, lists all runbooks.
+        Prints the runbook for the alert NAME: the first step, followed by meaning,
+        impact, diagnosis and mitigation. NAME can also be a shared procedure, such as
+        Platforms. Without NAME, lists all runbooks.
 
         The commands in the runbook are filled in with your cluster's endpoints and
         certificate paths. These come from the same settings that check uses, or from a
@@ -43,7 +43,7 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
     public override async Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken)
     {
         var requested = context.Arguments.PositionalArgument;
-        var names = AlertCatalog.All.Select(alert => alert.Name).Distinct().ToList();
+        var names = Runbook.All.Select(runbook => runbook.Name).ToList();
         var name = names.Find(known => known.Equals(requested, StringComparison.OrdinalIgnoreCase));
         if (requested is not null && name is null)
         {
@@ -58,7 +58,7 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
             ? new RunbookContext() : await resolver.ResolveAsync(name, cancellationToken);
         return context.Errors.HasErrors ? context.ReportErrors()
             : context.WriteResult(name is null ? RunbookTextFormatter.FormatIndex()
-            : RunbookTextFormatter.Format(name, new RunbookSubstitutions(runbookContext), context.Environment.OutputWidth));
+            : RunbookTextFormatter.Format(Runbook.Find(name)!, new RunbookSubstitutions(runbookContext), context.Environment.OutputWidth));
     }
 
     /// <summary>Selects the settings that identify the cluster and specify how to connect to it.</summary>

@@ -4,10 +4,12 @@ internal enum MarkdownBlockKind
 {
     Title,
     Section,
+    Subsection,
 
     /// <summary>A paragraph.</summary>
     Text,
     List,
+    NumberedList,
     Commands,
     Table,
 }

@@ -1,14 +1,13 @@
-using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Runbooks;
 
 /// <summary>
-/// Renders a runbook as a phone-friendly page, with actions before explanations and with the cluster's own addresses filled in. Like the
+/// Renders a runbook as a phone-friendly page, with the first step at the top and with the cluster's own addresses filled in. Like the
 /// status page, it is a single document without external assets.
 /// </summary>
-internal static partial class RunbookPage
+internal static class RunbookPage
 {
     private static readonly string Style = ShippedFiles.ReadResource("page.css");
     private static readonly string RunbookStyle = ShippedFiles.ReadResource("runbook.css");
@@ -20,49 +19,34 @@ internal static partial class RunbookPage
             + $"'{HtmlBuilder.ComputeCspHash(Script)}'; "
             + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /// <summary>Renders a runbook, or returns null if there is no runbook with that name.</summary>
+    /// <summary>Renders the page of an alert or a shared procedure.</summary>
     /// <param name="values">The cluster's values to substitute.</param>
     /// <param name="query">The query string to keep in links, either empty or starting with a question mark.</param>
-    public static string? Render(string name, RunbookSubstitutions values, string query)
+    public static string Render(Runbook runbook, RunbookSubstitutions values, string query)
     {
-        if (AlertCatalog.All.FirstOrDefault(alert => alert.Name == name) is not { } alert || ShippedFiles.FindRunbook(name) is not { } text)
+        var title = runbook.Alert is null ? runbook.Summary : runbook.Name;
+        var html = BeginPage(title);
+        html.Add($"<p class=\"ways\"><a href=\"../{query}\">Status</a> <a href=\"./{query}\">All runbooks</a></p>\n<h1>{title}</h1>\n");
+        if (runbook.Alert is not null)
         {
-            return null;
+            html.Add($"<p>{values.Context.Wrong ?? runbook.Summary}</p>\n");
         }
 
-        var html = BeginPage(name);
-        html.Add($"<p class=\"ways\"><a href=\"../{query}\">Status</a> <a href=\"./{query}\">All runbooks</a></p>\n<h1>{name}</h1>\n");
-        html.Add($"<p>{values.Context.Wrong ?? alert.Summary}</p>\n");
-        var sections = RunbookSections.Parse(text);
-        List<RunbookStep> steps = values.Context.DoNow is { } step ? [new RunbookStep([], step)]
-            : [.. RunbookSteps.ForAlert(name).Steps.Select(stepCase => stepCase with { Text = values.ExpandText(stepCase.Text) })];
-        _ = values.Context is { Wrong: null, Notice: { } notice } ? html.Add($"<p class=\"calm\">{notice}</p>\n") : html;
-        WriteFirstStep(html, steps, sections[^1].Title);
-        foreach (var section in sections.Where(section => section.Title != RunbookSteps.SectionTitle))
+        if (values.Context is { Wrong: null, Notice: { } notice })
         {
-            html.Add($"<section class=\"part\" id=\"{GetAnchor(section.Title)}\">\n<h2>{section.Title}</h2>\n");
-            WriteBlocks(html, section.Blocks, values, query);
+            html.Add($"<p class=\"calm\">{notice}</p>\n");
+        }
+
+        if (runbook.GetFirstStep(values) is { } step)
+        {
+            html.Add($"<section class=\"first\">\n<h2>{RunbookSteps.SectionTitle}</h2>\n<p>{step}</p>\n");
+            html.AddLiteral("<p><small><a href=\"#diagnosis\">Diagnosis</a> <a href=\"#mitigation\">Mitigation</a></small></p>\n");
             html.AddLiteral("</section>\n");
         }
 
+        WriteBlocks(html, runbook.Blocks, values, query);
         return EndPage(html);
     }
-
-    /// <summary>Writes the first step, or one step per case, and a link to the commands that stop and start a member.</summary>
-    private static void WriteFirstStep(HtmlBuilder html, List<RunbookStep> cases, string commandsTitle)
-    {
-        html.Add($"<section class=\"first\">\n<h2>{RunbookSteps.SectionTitle}</h2>\n");
-        foreach (var (when, sentence) in cases)
-        {
-            html.AddLiteral("<p>");
-            _ = cases.Count > 1 ? html.Add($"<strong>{string.Join(", ", when)}</strong>: ") : html;
-            html.Add($"{sentence}</p>\n");
-        }
-
-        html.Add($"<p><small><a href=\"#{GetAnchor(commandsTitle)}\">{commandsTitle}</a></small></p>\n</section>\n");
-    }
-
-    private static string GetAnchor(string title) => title.Split(' ', ',')[0].ToLowerInvariant();
 
     /// <summary>Renders the list of all runbooks.</summary>
     /// <param name="linkPrefix">The prefix for runbook links. It is empty if the list's URL ends with a slash.</param>
@@ -70,13 +54,13 @@ internal static partial class RunbookPage
     {
         var html = BeginPage("Runbooks");
         html.Add($"<p class=\"ways\"><a href=\"{(linkPrefix.Length > 0 ? "./" : "../")}{query}\">Status</a></p>\n<h1>Runbooks</h1>\n");
-        foreach (var severity in AlertCatalog.All.DistinctBy(alert => alert.Name).GroupBy(alert => alert.Severity)
-            .OrderBy(group => group.Key))
+        foreach (var group in Runbook.All.OrderBy(runbook => runbook.Alert is null).ThenBy(runbook => runbook.Alert?.Severity)
+            .GroupBy(runbook => GetHeading(runbook.Alert?.Severity)))
         {
-            html.Add($"<h2>{GetHeading(severity.Key)}</h2>\n").AddLiteral("<ul class=\"runbooks\">\n");
-            foreach (var alert in severity.OrderBy(alert => alert.Name, StringComparer.Ordinal))
+            html.Add($"<h2>{group.Key}</h2>\n").AddLiteral("<ul class=\"runbooks\">\n");
+            foreach (var runbook in group)
             {
-                html.Add($"<li><a href=\"{linkPrefix}{alert.Name}{query}\">{alert.Name}</a><br>{alert.Summary}</li>\n");
+                html.Add($"<li><a href=\"{linkPrefix}{runbook.Name}{query}\">{runbook.Name}</a><br>{runbook.Summary}</li>\n");
             }
 
             html.AddLiteral("</ul>\n");
@@ -85,8 +69,9 @@ internal static partial class RunbookPage
         return EndPage(html);
     }
 
-    private static string GetHeading(Severity severity) => severity switch
+    private static string GetHeading(Severity? severity) => severity switch
     {
+        null => "Shared procedures",
         Severity.Critical => "Critical alerts (page)",
         Severity.Warning => "Warning alerts (ticket)",
         _ => "Other alerts",
@@ -101,15 +86,25 @@ internal static partial class RunbookPage
     /// <summary>Writes Markdown blocks as HTML.</summary>
     public static void WriteBlocks(HtmlBuilder html, IEnumerable<MarkdownBlock> blocks, RunbookSubstitutions values, string query)
     {
-        foreach (var (kind, lines) in blocks)
+        foreach (var block in blocks)
         {
+            var (kind, lines) = block;
             switch (kind)
             {
+                case MarkdownBlockKind.Section or MarkdownBlockKind.Subsection:
+                    var tag = kind == MarkdownBlockKind.Section ? "h2" : "h3";
+                    html.Add($"<{tag} id=\"{MarkdownParser.GetAnchor(lines[0])}\">");
+                    WriteEach("", "", "", $"</{tag}>\n");
+                    break;
+                case MarkdownBlockKind.NumberedList:
+                    html.Add($"<ol start=\"{block.FirstNumber}\">\n");
+                    WriteEach("", "<li>", "</li>\n", "</ol>\n");
+                    break;
                 case MarkdownBlockKind.List:
                     WriteEach("<ul>\n", "<li>", "</li>\n", "</ul>\n");
                     break;
                 case MarkdownBlockKind.Commands:
-                    WriteCommands(html, lines.SelectMany(values.ExpandCommand));
+                    WriteCommands(html, lines.SelectMany(values.ExpandCommand), CommandBlock.IsScript(lines));
                     break;
                 case MarkdownBlockKind.Table:
                     WriteTable(html, [.. lines.Select(MarkdownParser.SplitCells)], line => WriteLine(html, line, values, query));
@@ -136,30 +131,32 @@ internal static partial class RunbookPage
 
     private static void WriteLine(HtmlBuilder html, string line, RunbookSubstitutions values, string query)
     {
-        foreach (var (kind, text) in MarkdownParser.ParseSpans(line))
+        foreach (var (kind, text, target, anchor) in MarkdownParser.ParseSpans(line))
         {
+            var fragment = anchor.Length > 0 ? $"#{anchor}" : "";
             _ = kind switch
             {
                 MarkdownSpanKind.Code => html.Add($"<code>{values.ExpandInlineCode(text)}</code>"),
                 MarkdownSpanKind.Bold => html.Add($"<strong>{text}</strong>"),
-                MarkdownSpanKind.Runbook when ShippedFiles.FindRunbook(text) is not null =>
-                    html.Add($"<a href=\"{text}{query}\">{text}</a>"),
+                MarkdownSpanKind.Url => html.Add($"<a href=\"{target}\" rel=\"noreferrer\">{text}</a>"),
+                MarkdownSpanKind.Runbook when target.Length == 0 => html.Add($"<a href=\"{fragment}\">{text}</a>"),
+                MarkdownSpanKind.Runbook when ShippedFiles.FindRunbook(target) is not null =>
+                    html.Add($"<a href=\"{target}{query}{fragment}\">{text}</a>"),
                 _ => html.Add($"{values.ExpandText(text)}"),
             };
         }
     }
 
-    /// <summary>Writes commands that can be copied individually or together. Their comments are not copied.</summary>
-    private static void WriteCommands(HtmlBuilder html, IEnumerable<string> lines)
+    /// <summary>Writes commands that can be copied individually or together. A script can only be copied as a whole.</summary>
+    private static void WriteCommands(HtmlBuilder html, IEnumerable<string> lines, bool isScript)
     {
         html.AddLiteral("<div class=\"commands\"><button>Copy all</button>\n");
-        foreach (var line in lines)
+        IEnumerable<(string, string?)> commands = isScript ? [(string.Join('\n', lines), null)] : lines.Select(CommandBlock.SplitComment);
+        foreach (var (command, comment) in commands)
         {
-            var comment = CommentRegex().Match(line);
-            var command = comment.Success ? line[..comment.Index] : line;
             html.AddLiteral("<p>");
             _ = command.Length > 0 ? html.Add($"<code>{command}</code>") : html;
-            _ = comment.Success ? html.Add($" <small>{comment.Groups[1].Value}</small>") : html;
+            _ = comment is not null ? html.Add($" <small>{comment}</small>") : html;
             html.AddLiteral("</p>\n");
         }
 
@@ -191,7 +188,4 @@ internal static partial class RunbookPage
 
         html.AddLiteral("</tbody></table>\n");
     }
-
-    [GeneratedRegex(@"(?:^|\s{2,})#\s*(.*)$")]
-    private static partial Regex CommentRegex();
 }

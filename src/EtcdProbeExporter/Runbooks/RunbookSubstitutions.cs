@@ -17,18 +17,18 @@ internal sealed partial class RunbookSubstitutions
 
     private const string MetricsVariable = "METRICS";
 
-    /// <summary>The fallback phrases for placeholders without a value. Longer phrases come first so that they match first.</summary>
-    private static readonly (string Phrase, string Replacement)[] Fallbacks =
-    [
-        ("member {member} on node {node}", "the affected member"),
-        ("member {member}", "the affected member"),
-        ("node {node}", "the member's node"),
-        ("cluster {cluster}", "the cluster"),
-        ("{endpoint}", "the affected endpoint"),
-        ("{member}", "the member"),
-        ("{node}", "the member's node"),
-        ("{cluster}", "the cluster"),
-    ];
+    /// <summary>The fallback phrases for placeholders without a value, keyed by the text that they replace.</summary>
+    private static readonly Dictionary<string, string> Fallbacks = new(StringComparer.Ordinal)
+    {
+        ["member {member} on node {node}"] = "the affected member",
+        ["member {member}"] = "the affected member",
+        ["node {node}"] = "the member's node",
+        ["cluster {cluster}"] = "the cluster",
+        ["{endpoint}"] = "the affected endpoint",
+        ["{member}"] = "the member",
+        ["{node}"] = "the member's node",
+        ["{cluster}"] = "the cluster",
+    };
 
     /// <summary>The values for prose, keyed by placeholder name.</summary>
     private readonly Dictionary<string, string> _placeholders = [];
@@ -74,13 +74,11 @@ internal sealed partial class RunbookSubstitutions
         ("--key", "ETCDCTL_KEY", Context.KeyFile!),
     }.Where(file => file.Item3 is not null && IsTls);
 
-    /// <summary>Replaces the placeholders in prose with their values, or with fallback phrases.</summary>
-    public string ExpandText(string text)
-    {
-        text = RunbookSteps.FillPlaceholders(text, name => _placeholders.GetValueOrDefault(name, $"{{{name}}}"));
-        return Fallbacks.Aggregate(
-            text, (result, fallback) => result.Replace(fallback.Phrase, fallback.Replacement, StringComparison.Ordinal));
-    }
+    /// <summary>Replaces the placeholders in prose with their values, or with fallback phrases. Values are not expanded again.</summary>
+    public string ExpandText(string text) => PlaceholderPhraseRegex().Replace(text, phrase =>
+        _placeholders.ContainsKey(phrase.Groups["name"].Value)
+            ? RunbookSteps.FillPlaceholders(phrase.Value, name => _placeholders[name])
+            : Fallbacks[phrase.Value]);
 
     /// <summary>
     /// Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over
@@ -89,9 +87,9 @@ internal sealed partial class RunbookSubstitutions
     public IEnumerable<string> ExpandCommand(string line)
     {
         if (MemberLoopRegex().Match(line) is { Success: true } loop && Context.Order.Count > 0
-            && Context.Order.All(m => ShellQuote(m.Address) is not null))
+            && Context.Order.All(m => PlainAddressRegex().IsMatch(m.Address)))
         {
-            var command = loop.Groups["command"].Value;
+            var command = loop.Groups["command"].Value.Replace("\"$member\"", "$member", StringComparison.Ordinal);
             return Context.Order.Select(member => command.Replace("$member", ShellQuote(member.Address), StringComparison.Ordinal)
                 + (ShellQuote(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? " (leader)" : "")}"));
         }
@@ -108,8 +106,8 @@ internal sealed partial class RunbookSubstitutions
         }
 
         // The trailing comment only explains what to fill in, so it is removed.
-        var filled = CommentRegex().Replace(AssignmentRegex().Replace(line, match =>
-            _variables.TryGetValue(match.Groups["name"].Value, out var value) ? $"{match.Groups["name"].Value}={value}" : match.Value), "");
+        var filled = AssignmentRegex().Replace(CommandBlock.SplitComment(line).Command, match =>
+            _variables.TryGetValue(match.Groups["name"].Value, out var value) ? $"{match.Groups["name"].Value}={value}" : match.Value);
         return line.Contains(EndpointsVariable, StringComparison.Ordinal) ? [filled, .. GetCredentialLines()] : [filled];
     }
 
@@ -199,8 +197,14 @@ internal sealed partial class RunbookSubstitutions
     [GeneratedRegex(@"nc -vz \$\(echo \$\{ENDPOINT#.*'\)")]
     private static partial Regex NetcatRegex();
 
-    [GeneratedRegex(@"\s{2,}#.*$")]
-    private static partial Regex CommentRegex();
+    [GeneratedRegex(
+        @"member \{member\} on node \{(?<name>node)\}|(?:(?:member (?=\{member)|node (?=\{node)|cluster (?=\{cluster)))?"
+        + @"\{(?<name>endpoint|member|node|cluster)\}")]
+    private static partial Regex PlaceholderPhraseRegex();
+
+    /// <summary>Matches an address that the shell does not expand, even between double quotes. Members choose their own URLs.</summary>
+    [GeneratedRegex(@"^[A-Za-z0-9_./:%\[\]-]+\z")]
+    private static partial Regex PlainAddressRegex();
 
     /// <summary>Matches the example addresses and names that the reader must replace.</summary>
     [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b")]

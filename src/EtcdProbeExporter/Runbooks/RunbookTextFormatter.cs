@@ -5,7 +5,7 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Runbooks;
 
 /// <summary>Formats runbooks for a terminal. Prose is wrapped, but commands are not, so that they can be copied.</summary>
-internal static class RunbookTextFormatter
+internal sealed class RunbookTextFormatter
 {
     /// <summary>Longer lines are hard to read.</summary>
     private const int MaxWidth = 100;
@@ -13,90 +13,130 @@ internal static class RunbookTextFormatter
     /// <summary>Replaces spaces in inline code during wrapping, which keeps the code on one line.</summary>
     private const char NonBreakingSpace = '\u00a0';
 
-    /// <summary>Formats a runbook, or returns null if there is no runbook with that name.</summary>
+    private readonly StringBuilder _text = new();
+    private readonly Runbook _runbook;
+    private readonly RunbookSubstitutions _values;
+    private readonly int _width;
+
+    private RunbookTextFormatter(Runbook runbook, RunbookSubstitutions values, int width) =>
+        (_runbook, _values, _width) = (runbook, values, Math.Min(width, MaxWidth));
+
     /// <param name="values">The cluster's values to substitute.</param>
-    public static string? Format(string name, RunbookSubstitutions values, int width)
+    public static string Format(Runbook runbook, RunbookSubstitutions values, int width) =>
+        new RunbookTextFormatter(runbook, values, width).Format();
+
+    /// <summary>Lists the name and summary of every page.</summary>
+    public static string FormatIndex()
     {
-        if (AlertCatalog.All.FirstOrDefault(alert => alert.Name == name) is not { } alert
-            || ShippedFiles.FindRunbook(name) is not { } runbook)
+        var column = Runbook.All.Max(runbook => runbook.Name.Length) + 2;
+        return string.Concat(
+            Runbook.All.OrderBy(runbook => runbook.Alert is null).Select(runbook => $"{runbook.Name.PadRight(column)}{runbook.Summary}\n"));
+    }
+
+    private string Format()
+    {
+        var context = _values.Context;
+        _text.Append(_runbook.Name).Append('\n');
+        AppendText(context.Wrong ?? _runbook.Summary, "");
+        if (context is { Wrong: null, Notice: { } notice })
         {
-            return null;
+            AppendText(notice, "");
         }
 
-        var text = new StringBuilder(name).Append('\n');
-        var context = values.Context;
-        AppendLine(text, context.Wrong ?? alert.Summary, "", "");
-        if (context.Notice is { } notice && context.Wrong is null)
+        if (_runbook.GetFirstStep(_values) is { } step)
         {
-            AppendLine(text, notice, "", "");
+            _text.Append('\n').Append(RunbookSteps.SectionTitle).Append('\n');
+            AppendText(step, "  ");
         }
 
-        foreach (var section in RunbookSections.Parse(runbook))
+        var followsHeading = false;
+        foreach (var block in _runbook.Blocks)
         {
-            text.Append('\n').Append(section.Title).Append('\n');
-            MarkdownBlock? previous = null;
-            foreach (var block in section.Title == RunbookSteps.SectionTitle && context.DoNow is { } step
-                ? [new MarkdownBlock(MarkdownBlockKind.Text, [step])]
-                : section.Blocks)
-            {
-                // Blank lines around commands make them easier to select with a mouse.
-                var needsBlankLine = previous is not null
-                    && (previous.Kind == MarkdownBlockKind.Commands || block.Kind == MarkdownBlockKind.Commands);
-                text.Append(needsBlankLine ? "\n" : "");
-                AppendBlock(block);
-                previous = block;
-            }
+            // Blank lines around commands make them easier to select with a mouse.
+            _text.Append(followsHeading && block.Kind != MarkdownBlockKind.Commands ? "" : "\n");
+            AppendBlock(block);
+            followsHeading = block.Kind is MarkdownBlockKind.Section or MarkdownBlockKind.Subsection;
         }
 
-        return text.ToString();
+        return _text.ToString();
+    }
 
-        void AppendBlock(MarkdownBlock block)
+    private void AppendBlock(MarkdownBlock block)
+    {
+        switch (block.Kind)
         {
-            switch (block.Kind)
-            {
-                case MarkdownBlockKind.Commands:
-                    text.AppendJoin("", block.Lines.SelectMany(values.ExpandCommand).Select(line => $"    {line}\n"));
-                    break;
-                case MarkdownBlockKind.List:
-                    AppendLines(block.Lines, "  - ", "    ");
-                    break;
-                case MarkdownBlockKind.Table:
-                    AppendLines(block.Lines.Skip(1).Select(FormatRow), "  - ", "    ");
-                    break;
-                default:
-                    AppendLines(block.Lines, "  ", "  ");
-                    break;
-            }
-        }
+            case MarkdownBlockKind.Section:
+                AppendText(FormatSpans(block.Lines[0]), "");
+                break;
+            case MarkdownBlockKind.Subsection:
+                var heading = FormatSpans(block.Lines[0]);
+                AppendText(heading, "  ");
+                AppendText(new string('-', Math.Clamp(_width - 2, 0, heading.Length)), "  ");
+                break;
+            case MarkdownBlockKind.Commands:
+                // The shell recognizes the end of a here-document only at the start of a line.
+                var indent = block.Lines.Any(CommandBlock.StartsHereDocument) ? "" : "    ";
+                _text.AppendJoin("", block.Lines.SelectMany(_values.ExpandCommand).Select(line => $"{indent}{line}\n"));
+                break;
+            case MarkdownBlockKind.Table:
+                AppendTable([.. block.Lines.Select(MarkdownParser.SplitCells)]);
+                break;
+            default:
+                foreach (var (index, line) in block.Lines.Index())
+                {
+                    AppendText(FormatSpans(line), block.Kind switch
+                    {
+                        MarkdownBlockKind.List => "  - ",
+                        MarkdownBlockKind.NumberedList => $"  {block.FirstNumber + index}. ",
+                        _ => "  ",
+                    });
+                }
 
-        void AppendLines(IEnumerable<string> lines, string firstIndent, string hangingIndent)
-        {
-            foreach (var line in lines)
-            {
-                AppendLine(text, line, firstIndent, hangingIndent);
-            }
-        }
-
-        void AppendLine(StringBuilder output, string line, string firstIndent, string hangingIndent)
-        {
-            var content = string.Concat(MarkdownParser.ParseSpans(line).Select(span => span.Kind switch
-            {
-                MarkdownSpanKind.Code => $"`{values.ExpandInlineCode(span.Text).Replace(' ', NonBreakingSpace)}`",
-                MarkdownSpanKind.Text => values.ExpandText(span.Text),
-                _ => span.Text,
-            }));
-            output.Append(firstIndent).Append(
-                TextWrapper.Wrap(content, firstIndent.Length, hangingIndent, Math.Min(width, MaxWidth)).Replace(NonBreakingSpace, ' '));
+                break;
         }
     }
 
-    private static string FormatRow(string row) => string.Join("; ", MarkdownParser.SplitCells(row).Where(cell => cell.Length > 0));
-
-    /// <summary>Lists the name and summary of every runbook.</summary>
-    public static string FormatIndex()
+    /// <summary>Writes each row as a list item with one labeled line per further column, because cells are too long to align.</summary>
+    private void AppendTable(List<IReadOnlyList<string>> rows)
     {
-        var alerts = AlertCatalog.All.DistinctBy(alert => alert.Name).OrderBy(alert => alert.Name, StringComparer.Ordinal).ToList();
-        var column = alerts.Max(alert => alert.Name.Length) + 2;
-        return string.Concat(alerts.Select(alert => $"{alert.Name.PadRight(column)}{alert.Summary}\n"));
+        foreach (var row in rows.Skip(1))
+        {
+            AppendText(FormatSpans(row[0]), "  - ");
+            foreach (var (header, cell) in rows[0].Zip(row).Skip(1).Where(column => column.Second.Length > 0))
+            {
+                AppendText(FormatSpans(header.Length > 0 ? $"{header}: {cell}" : cell), "      ");
+            }
+        }
+    }
+
+    private string FormatSpans(string line) => string.Concat(MarkdownParser.ParseSpans(line).Select(span => span.Kind switch
+    {
+        MarkdownSpanKind.Code => $"`{_values.ExpandInlineCode(span.Text).Replace(' ', NonBreakingSpace)}`",
+        MarkdownSpanKind.Text => _values.ExpandText(span.Text),
+        MarkdownSpanKind.Runbook => FormatLink(span),
+        MarkdownSpanKind.Url => $"{span.Text} ({span.Target})",
+        _ => span.Text,
+    }));
+
+    /// <summary>Adds the page and heading of a link's target, unless the text of the link already names them.</summary>
+    private string FormatLink(MarkdownSpan link)
+    {
+        var isLocal = link.Target.Length == 0;
+        var heading = (isLocal ? _runbook : Runbook.Find(link.Target))?.FindHeading(link.Anchor);
+        string?[] parts =
+        [
+            isLocal || link.Target == link.Text ? null : $"runbook {link.Target}",
+            heading is null || heading.Equals(link.Text, StringComparison.OrdinalIgnoreCase) ? null : $"\"{heading}\"",
+        ];
+        var location = string.Join(", ", parts.OfType<string>());
+        return location.Length == 0 ? link.Text : $"{link.Text} ({location})";
+    }
+
+    /// <summary>Wraps plain text. Control characters in a name could otherwise forge a line or send escape sequences.</summary>
+    private void AppendText(string text, string prefix)
+    {
+        var printable = string.Concat(text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? '\ufffd' : c));
+        _text.Append(prefix).Append(
+            TextWrapper.Wrap(printable, prefix.Length, new string(' ', prefix.Length), _width).Replace(NonBreakingSpace, ' '));
     }
 }

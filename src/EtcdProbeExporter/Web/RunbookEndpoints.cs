@@ -15,8 +15,6 @@ namespace EtcdProbeExporter.Web;
 /// <param name="getAddress">Returns the address at which a request reached the exporter, or null if it is unknown.</param>
 internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpRequest, ScrapeAddress?> getAddress)
 {
-    private const string IndexName = "README";
-
     /// <summary>The line width for plain text. The server cannot know the width of the client's terminal.</summary>
     private const int TextWidth = 80;
 
@@ -24,8 +22,8 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     {
         context.Response.Headers.Vary = "Accept";
         var (requested, extension) = SplitExtension(context.Request.RouteValues["name"] as string ?? "");
-        var name = requested.Length == 0 ? IndexName : requested;
-        if (ShippedFiles.FindRunbook(name) is not { } markdown || (name == IndexName && extension == ".json"))
+        var name = requested.Length == 0 ? Runbook.IndexName : requested;
+        if (ShippedFiles.FindRunbook(name) is not { } markdown || (name == Runbook.IndexName && extension == ".json"))
         {
             return HttpResponseExtensions.SendAsync(
                 context, StatusCodes.Status404NotFound, "runbook not found; see /runbooks/ for the list\n");
@@ -48,8 +46,9 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
                 context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(RenderPage(name, context.Request)));
         }
 
-        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, name == IndexName ? RunbookTextFormatter.FormatIndex()
-            : RunbookTextFormatter.Format(name, new RunbookSubstitutions(CreateContext(name, context.Request)), TextWidth)!);
+        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, Runbook.Find(name) is { } runbook
+            ? RunbookTextFormatter.Format(runbook, new RunbookSubstitutions(CreateContext(name, context.Request)), TextWidth)
+            : RunbookTextFormatter.FormatIndex());
     }
 
     private static (string Name, string Extension) SplitExtension(string path) =>
@@ -70,9 +69,9 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
         var query = RunbookLink.GetQuery(request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
 
         // Without a trailing slash, relative links in the index would resolve against the root instead of /runbooks/.
-        return name == IndexName
+        return Runbook.Find(name) is not { } runbook
             ? RunbookPage.RenderIndex(query, request.Path.Value!.EndsWith("/runbooks", StringComparison.Ordinal) ? "runbooks/" : "")
-            : RunbookPage.Render(name, new RunbookSubstitutions(CreateContext(name, request)), query)!;
+            : RunbookPage.Render(runbook, new RunbookSubstitutions(CreateContext(name, request)), query);
     }
 
     private RunbookContext CreateContext(string name, HttpRequest request)
@@ -108,8 +107,9 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     /// </summary>
     private static Finding? FindActiveFinding(Diagnosis diagnosis, string name, string? endpoint)
     {
-        var found = diagnosis.Findings
-            .Where(f => f.Runbook == name && f.StepText.Length > 0 && (endpoint is null || f.Endpoint == endpoint)).ToList();
+        // A stalled disk has an alert of its own, but its finding is that of a write stall.
+        var found = diagnosis.Findings.Where(f => f.Runbook == name || (name, f.Runbook) is ("EtcdDiskStalled", "EtcdEndpointWriteStalled"))
+            .Where(f => f.StepText.Length > 0 && (endpoint is null || f.Endpoint == endpoint)).ToList();
         return found.Count == 1 ? found[0] : null;
     }
 }

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
+using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Tests.Cli;
 
@@ -47,7 +47,7 @@ public sealed partial class CompletionReferenceTests
     }
 
     private static IEnumerable<string> GetCompletions(Command command) =>
-        (command.Name == "runbook" ? AlertCatalog.All.Select(alert => alert.Name).Distinct() : [])
+        (command.Name == "runbook" ? Runbook.All.Select(runbook => runbook.Name) : [])
             .Concat(GetFlags(command).Select(flag => flag.Name)).Append("--help");
 
     private static IEnumerable<(string Name, bool TakesValue)> GetFlags(Command command) =>

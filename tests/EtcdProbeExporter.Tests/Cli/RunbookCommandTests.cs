@@ -20,14 +20,30 @@ public sealed class RunbookCommandTests
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
         cli.Output.Should().StartWith("EtcdDiskStalled\netcd member disk is stalled.\n\nDo now\n  ")
-            .And.Contain("Stop the affected member: ")
-            .And.MatchRegex("(?s)\nDo now\n.*\nRemedy\n.*\nDo not\n.*\nWhat it means\n.*\nDiagnosis\n");
+            .And.Contain("Run etcd-probe-exporter check ")
+            .And.MatchRegex("(?s)\nDo now\n.*\nMeaning\n.*\nImpact\n.*\nDiagnosis\n.*\nMitigation\n");
     }
+
+    [Theory]
+    [InlineData("EtcdWalFsyncSlow --endpoint 10.1.0.2:2379", "the disk of node 10.1.0.2. If member 10.1.0.2:2379 is")]
+    [InlineData("EtcdEndpointDown", "Do now\n  Run etcd-probe-exporter check or open the status page.")]
+    public async Task Default_step_is_printed_only_if_it_applies_to_every_cause(string arguments, string expected) =>
+        (await CliRun.RunAsync("runbook " + arguments)).Output.Should().Contain(expected);
+
+    [Fact]
+    public void First_step_without_a_live_diagnosis_never_stops_a_member() => Runbook.All.Where(runbook => runbook.Alert is not null)
+        .Should().AllSatisfy(runbook => runbook.GetFirstStep(new RunbookSubstitutions(new RunbookContext())).Should()
+            .NotMatchRegex(@"(?i)(?<!not |never )\b(stop|restart) (the |this )?(affected )?member"));
+
+    [Fact]
+    public async Task Shared_procedure_is_printed_without_a_first_step() =>
+        (await CliRun.RunAsync("runbook platforms")).Output.Should().StartWith("Platforms\n").And.Contain("Read the log\n")
+            .And.NotContain("Do now");
 
     [Fact]
     public async Task Prose_is_wrapped_but_commands_are_not()
     {
-        foreach (var name in AlertCatalog.All.Select(alert => alert.Name).Distinct())
+        foreach (var name in Runbook.All.Select(runbook => runbook.Name))
         {
             var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n');
 
@@ -40,7 +56,7 @@ public sealed class RunbookCommandTests
     [Fact]
     public async Task Example_addresses_are_commented_out_if_no_endpoints_are_configured()
     {
-        foreach (var name in AlertCatalog.All.Select(alert => alert.Name).Distinct())
+        foreach (var name in Runbook.All.Select(runbook => runbook.Name))
         {
             var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n').Where(line => line.StartsWith("    ")).ToList();
 
@@ -53,7 +69,6 @@ public sealed class RunbookCommandTests
     [InlineData("", "10.1.0.1,10.1.0.2", "export ETCDCTL_ENDPOINTS=10.1.0.1:2379,10.1.0.2:2379")]
     [InlineData("--endpoint 10.1.0.2:2379", "10.1.0.1,10.1.0.2", "export ENDPOINT=10.1.0.2:2379")]
     [InlineData("--endpoint 10.1.0.2:2379", null, "export ENDPOINT=10.1.0.2:2379")]
-    [InlineData("--endpoint 10.1.0.2:2379", null, "Restart member 10.1.0.2:2379 on node 10.1.0.2: ")]
     [InlineData("--endpoints 10.1.0.1 --cacert ca --cert c --key k", null, "export ETCDCTL_CACERT=ca ETCDCTL_CERT=c ETCDCTL_KEY=k\n")]
     [InlineData("--endpoints 10.1.0.1 --user root:hunter2", null, "this cluster requires authentication")]
     [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster requires authentication")]
@@ -117,9 +132,9 @@ public sealed class RunbookCommandTests
         var cli = await CliRun.RunAsync("runbook");
 
         cli.ExitCode.Should().Be(0);
-        cli.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]).Should()
-            .BeInAscendingOrder(StringComparer.Ordinal).And.Equal(
-                AlertCatalog.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal));
+        cli.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]).Should().Equal(
+            AlertCatalog.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal)
+                .Concat(["DatabaseSpace", "MemberWillNotStart", "Platforms"]));
     }
 
     [Theory]

@@ -15,6 +15,7 @@ public sealed class RunbookFuzzTests
     private static readonly string[] Fragments =
     [
         "\n", "\n\n", "```", "`", "**", "*", "|", "|---|", "- ", "  ", "# ", "## ", "[", "](", "x.md)", "</p>", "<script>", "\"", "'",
+        "### ", "1. ", "x.md#a)", "#a)", "https://a/\"><script>)", "\\|",
         "&lt;", "{member}", "{", "export ETCDCTL_ENDPOINTS=a,b", "EtcdNoLeader", "EtcdUnknown", "\u2028", "\0", "\r", "\ud83d",
     ];
 

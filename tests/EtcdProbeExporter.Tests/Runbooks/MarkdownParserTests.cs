@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.StatusPage;
@@ -7,7 +8,7 @@ namespace EtcdProbeExporter.Tests.Runbooks;
 /// <summary>Tests parsing and rendering of the runbooks' Markdown.</summary>
 public sealed class MarkdownParserTests
 {
-    public static TheoryData<string> RunbookNames { get; } = [.. AlertCatalog.All.Select(alert => alert.Name).Distinct()];
+    public static TheoryData<string> RunbookNames { get; } = [.. Runbook.All.Select(runbook => runbook.Name)];
 
     [Fact]
     public void Document_is_parsed_into_blocks() => MarkdownParser.Parse(
@@ -21,7 +22,7 @@ public sealed class MarkdownParserTests
     public void Line_is_parsed_into_inline_spans() =>
         MarkdownParser.ParseSpans("see `a **b**`, **c** and EtcdNoLeader or [x](EtcdX.md) at 2 * 3")
         .Select(span => $"{span.Kind}:{span.Text}").Should().Equal(
-            "Text:see ", "Code:a **b**", "Text:, ", "Bold:c", "Text: and ", "Runbook:EtcdNoLeader", "Text: or ", "Runbook:EtcdX",
+            "Text:see ", "Code:a **b**", "Text:, ", "Bold:c", "Text: and ", "Runbook:EtcdNoLeader", "Text: or ", "Runbook:x",
             "Text: at 2 * 3");
 
     [Theory]
@@ -29,18 +30,12 @@ public sealed class MarkdownParserTests
     public void Runbook_renders_as_well_formed_page_with_all_sections_and_commands(string name)
     {
         var runbook = ShippedFiles.FindRunbook(name)!;
-        var page = RunbookPage.Render(name, new RunbookSubstitutions(new RunbookContext()), "")!;
+        var page = RunbookPage.Render(Runbook.Find(name)!, new RunbookSubstitutions(new RunbookContext()), "");
 
         HtmlInspector.EnsureWellFormed(page);
-        page.Should().NotContain("```").And.NotContain("**").And.NotContain("|---");
-        var order = new[] { "Do now", "Remedy", "Do not", "What it means", "How sure it is", "Impact", "Diagnosis" }
-            .Select(title => page.IndexOf($"<h2>{title}</h2>", StringComparison.Ordinal));
-        order.Should().NotContain(-1).And.BeInAscendingOrder();
-
-        // The variables that commands need have a section of their own, before the first command.
-        var hasVariables = runbook.Contains("```\nexport ", StringComparison.Ordinal);
-        page.Split("<h2>").Length.Should().Be(runbook.Split("\n## ").Length + (hasVariables ? 1 : 0));
-        page.Split("<h2>Remedy")[0].Contains("<h2>Set these variables first", StringComparison.Ordinal).Should().Be(hasVariables);
+        Regex.Replace(page, "(?s)<(code|style|script)>.*?</\\1>", "").Should()
+            .NotContainAny(["`", "**", "|---", "](", "### "], "the parser supports all Markdown that the runbooks use");
+        Regex.Count(page, "<h[23] id=").Should().Be(Regex.Count(runbook, "^###? ", RegexOptions.Multiline));
 
         // Every command appears on the page.
         var pageText = System.Net.WebUtility.HtmlDecode(HtmlInspector.ExtractText(page));

@@ -1,0 +1,57 @@
+using EtcdProbeExporter.Alerting;
+
+namespace EtcdProbeExporter.Runbooks;
+
+/// <summary>An embedded page: the runbook of an alert, or a shared procedure that runbooks link to.</summary>
+/// <param name="Name">The file name without its extension, which is also the last segment of the page's URL.</param>
+/// <param name="Alert">The alert with that name, or null for a shared procedure.</param>
+/// <param name="Summary">The summary of the alert, or the title of a shared procedure.</param>
+/// <param name="Blocks">The content after the title.</param>
+internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadOnlyList<MarkdownBlock> Blocks)
+{
+    public const string IndexName = "README";
+
+    private const string UnknownCauseStep =
+        "Run etcd-probe-exporter check or open the status page. The first step depends on the cause, which both of them report.";
+
+    /// <summary>All pages except the index, ordered by name.</summary>
+    public static IReadOnlyList<Runbook> All { get; } =
+    [
+        .. ShippedFiles.GetRunbookNames().Where(name => name != IndexName).Order(StringComparer.Ordinal)
+            .Select(name => Parse(name, ShippedFiles.FindRunbook(name)!)),
+    ];
+
+    public static Runbook? Find(string name) => All.FirstOrDefault(runbook => runbook.Name == name);
+
+    public static Runbook Parse(string name, string markdown)
+    {
+        var alert = AlertCatalog.All.FirstOrDefault(candidate => candidate.Name == name);
+        var blocks = MarkdownParser.Parse(markdown);
+        var title = blocks.FirstOrDefault(block => block.Kind == MarkdownBlockKind.Title)?.Lines[0] ?? name;
+        return new Runbook(name, alert, alert?.Summary ?? title, [.. blocks.Where(block => block.Kind != MarkdownBlockKind.Title)]);
+    }
+
+    /// <summary>
+    /// Returns the first step for the problem that the exporter currently observes, or else the alert's default step if it applies to
+    /// every cause. The result is plain text, or null for a shared procedure.
+    /// </summary>
+    public string? GetFirstStep(RunbookSubstitutions values)
+    {
+        if (Alert is null)
+        {
+            return null;
+        }
+
+        // Only a live diagnosis can tell whether the cluster keeps its quorum without a member.
+        var steps = RunbookSteps.ForAlert(Name);
+        var text = steps.GetText([]);
+        var appliesToEveryCause = (steps.Steps.Count == 1 || Alert.Template.Contains("${do_now}", StringComparison.Ordinal))
+            && !text.Contains("stop member", StringComparison.OrdinalIgnoreCase);
+        return values.Context.DoNow ?? (appliesToEveryCause ? values.ExpandText(text) : UnknownCauseStep);
+    }
+
+    /// <summary>Returns the heading with the given anchor, or null if there is none.</summary>
+    public string? FindHeading(string anchor) => Blocks
+        .Where(block => block.Kind is MarkdownBlockKind.Section or MarkdownBlockKind.Subsection).Select(block => block.Lines[0])
+        .FirstOrDefault(heading => MarkdownParser.GetAnchor(heading) == anchor);
+}

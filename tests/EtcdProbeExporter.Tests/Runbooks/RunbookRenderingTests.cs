@@ -1,0 +1,123 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Runbooks;
+
+namespace EtcdProbeExporter.Tests.Runbooks;
+
+/// <summary>Tests how Markdown and cluster values appear on the page and in the terminal.</summary>
+public sealed class RunbookRenderingTests
+{
+    private const string Procedure = """
+        # A procedure
+
+        Introduction.
+
+        ## First part
+        See [the steps](#the-steps), [a check](EtcdNoLeader.md#diagnosis), EtcdQuorumLost and [etcd](https://etcd.io/docs/).
+
+        | Log line | Cause | Fix |
+        |---|---|---|
+        | `a \| b` | A pipe | |
+
+        ### The steps
+        1. Run this
+           command:
+           ```bash
+           uptime     # the load
+           ```
+        2. Wait.
+        """;
+
+    [Fact]
+    public void Page_has_anchors_links_tables_and_numbered_steps() => RenderPage(Procedure, new RunbookContext()).Should()
+        .ContainAll(
+            "<h1>A procedure</h1>\n<p>Introduction.</p>", "<h2 id=\"first-part\">First part</h2>", "<h3 id=\"the-steps\">The steps</h3>",
+            "<a href=\"#the-steps\">the steps</a>", "<a href=\"EtcdNoLeader?cluster=a#diagnosis\">a check</a>",
+            "<a href=\"EtcdQuorumLost?cluster=a\">", "<a href=\"https://etcd.io/docs/\" rel=\"noreferrer\">etcd</a>",
+            "<code>a | b</code>", "<li>Run this command:</li>", "<code>uptime</code> <small>the load</small>", "<ol start=\"2\">")
+        .And.NotContain("Do now");
+
+    [Fact]
+    public void Terminal_text_names_link_targets_and_table_columns() => FormatText(Procedure, new RunbookContext()).Should().Be("""
+        Procedure
+        A procedure
+
+          Introduction.
+
+        First part
+          See the steps, a check (runbook EtcdNoLeader, "Diagnosis"), EtcdQuorumLost and etcd
+          (https://etcd.io/docs/).
+
+          - `a | b`
+              Cause: A pipe
+
+          The steps
+          ---------
+          1. Run this command:
+
+            uptime     # the load
+
+          2. Wait.
+
+        """);
+
+    [Theory]
+    [InlineData("if true; then\n  echo a  # b\nfi")]
+    [InlineData("echo a \\\nb")]
+    [InlineData("cat <<EOF\na\nEOF")]
+    public void Command_that_spans_lines_is_copied_as_a_whole(string script) =>
+        GetCommands(RenderPage($"```\n{script}\n```", new RunbookContext())).Should().Equal(script);
+
+    [Fact]
+    public void Here_document_is_not_indented_in_the_terminal() =>
+        FormatText("```\ncat <<EOF\na\nEOF\n```", new RunbookContext()).Should().EndWith("\ncat <<EOF\na\nEOF\n");
+
+    /// <summary>Cutting the value at its <c>#</c> would leave a quote open, which would unquote the value on the next line.</summary>
+    [Fact]
+    public void Member_name_that_looks_like_a_comment_stays_quoted()
+    {
+        const string Markdown = "```\nexport MEMBER=m1     # the member\n```";
+        var context = CreateContext("a  # b");
+
+        GetCommands(RenderPage(Markdown, context)).Should().Equal("export MEMBER='a  # b'");
+        FormatText(Markdown, context).Should().EndWith("    export MEMBER='a  # b'\n");
+    }
+
+    [Fact]
+    public void Member_name_is_not_interpreted_as_markup_or_as_a_placeholder()
+    {
+        const string Name = "**a** `$NODE` [b](https://b/) {cluster} <i>";
+        var context = CreateContext(Name) with { Wrong = Name, DoNow = Name };
+        var runbook = Runbook.Parse("EtcdDiskStalled", "{member}");
+
+        Regex.Count(RunbookTextFormatter.Format(runbook, new RunbookSubstitutions(context), 100), Regex.Escape(Name)).Should().Be(3);
+        var page = RunbookPage.Render(runbook, new RunbookSubstitutions(context), "");
+        page.Should().NotContain("<i>");
+        Regex.Count(WebUtility.HtmlDecode(page), Regex.Escape(Name)).Should().Be(3);
+    }
+
+    [Fact]
+    public void Control_characters_in_a_member_name_do_not_reach_the_terminal() =>
+        FormatText("{member}", CreateContext("a\nb\u001b[2J")).Should().EndWith("  a\ufffdb\ufffd[2J\n");
+
+    [Fact]
+    public void Member_loop_is_not_unrolled_if_an_address_contains_shell_syntax()
+    {
+        const string Loop = "for member in $(list); do echo \"at $member\"; done";
+
+        new RunbookSubstitutions(new RunbookContext { Order = [new RunbookMember("http://a/$(id)", "a", true)] }).ExpandCommand(Loop)
+            .Should().Equal(Loop);
+    }
+
+    private static RunbookContext CreateContext(string member) =>
+        new() { Concerned = new RunbookEndpoint { Label = "a:2379", Address = "a:2379", Node = "a", Member = member } };
+
+    private static string RenderPage(string markdown, RunbookContext context) =>
+        RunbookPage.Render(Runbook.Parse("Procedure", markdown), new RunbookSubstitutions(context), "?cluster=a");
+
+    private static string FormatText(string markdown, RunbookContext context) =>
+        RunbookTextFormatter.Format(Runbook.Parse("Procedure", markdown), new RunbookSubstitutions(context), 100);
+
+    private static IEnumerable<string> GetCommands(string page) =>
+        Regex.Matches(page, "<code>([^<]*)</code>").Select(match => WebUtility.HtmlDecode(match.Groups[1].Value));
+}
