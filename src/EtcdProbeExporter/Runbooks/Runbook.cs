@@ -42,12 +42,9 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
             return null;
         }
 
-        // Only a live diagnosis can tell whether the cluster keeps its quorum without a member.
         var steps = RunbookSteps.ForAlert(Name);
-        var text = steps.GetText([]);
-        var appliesToEveryCause = (steps.Steps.Count == 1 || Alert.Template.Contains("${do_now}", StringComparison.Ordinal))
-            && !text.Contains("stop member", StringComparison.OrdinalIgnoreCase);
-        return values.Context.DoNow ?? (appliesToEveryCause ? values.ExpandText(text) : UnknownCauseStep);
+        var appliesToEveryCause = steps.Steps.Count == 1 || Alert.Template.Contains("${do_now}", StringComparison.Ordinal);
+        return values.Context.DoNow ?? (appliesToEveryCause ? values.ExpandText(steps.GetText([])) : UnknownCauseStep);
     }
 
     /// <summary>Returns the heading with the given anchor, or null if there is none.</summary>

@@ -40,8 +40,13 @@ internal static class RunbookPage
         if (runbook.GetFirstStep(values) is { } step)
         {
             html.Add($"<section class=\"first\">\n<h2>{RunbookSteps.SectionTitle}</h2>\n<p>{step}</p>\n");
-            html.AddLiteral("<p><small><a href=\"#diagnosis\">Diagnosis</a> <a href=\"#mitigation\">Mitigation</a></small></p>\n");
-            html.AddLiteral("</section>\n");
+            html.AddLiteral("<p><small><a href=\"#diagnosis\">Diagnosis</a> <a href=\"#mitigation\">Mitigation</a>");
+            foreach (var shared in Runbook.All.Where(page => page.Alert is null && step.Contains(page.Name, StringComparison.Ordinal)))
+            {
+                html.Add($" <a href=\"{shared.Name}{query}\">{shared.Name}</a>");
+            }
+
+            html.AddLiteral("</small></p>\n</section>\n");
         }
 
         WriteBlocks(html, runbook.Blocks, values, query);

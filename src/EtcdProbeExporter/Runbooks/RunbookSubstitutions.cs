@@ -80,20 +80,9 @@ internal sealed partial class RunbookSubstitutions
             ? RunbookSteps.FillPlaceholders(phrase.Value, name => _placeholders[name])
             : Fallbacks[phrase.Value]);
 
-    /// <summary>
-    /// Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over
-    /// members is unrolled.
-    /// </summary>
+    /// <summary>Substitutes values into a command line. The result can have several lines, because credentials are added.</summary>
     public IEnumerable<string> ExpandCommand(string line)
     {
-        if (MemberLoopRegex().Match(line) is { Success: true } loop && Context.Order.Count > 0
-            && Context.Order.All(m => PlainAddressRegex().IsMatch(m.Address)))
-        {
-            var command = loop.Groups["command"].Value.Replace("\"$member\"", "$member", StringComparison.Ordinal);
-            return Context.Order.Select(member => command.Replace("$member", ShellQuote(member.Address), StringComparison.Ordinal)
-                + (ShellQuote(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? " (leader)" : "")}"));
-        }
-
         if (!line.StartsWith("export ", StringComparison.Ordinal))
         {
             return [AdaptToSocket(PrepareCommand(line))];
@@ -140,13 +129,12 @@ internal sealed partial class RunbookSubstitutions
     }
 
     /// <summary>
-    /// Makes a command fail if a variable with an unknown value is unset, because an empty value could target the wrong member or all
-    /// members. Also adds TLS options to curl commands that fetch metrics directly from the member.
+    /// Makes a command fail if a required variable is unset, because an empty value could target the wrong member or all members.
+    /// Also adds TLS options to curl commands that fetch metrics directly from the member.
     /// </summary>
     private string PrepareCommand(string line)
     {
-        var guarded = RequiredVariableRegex().Replace(
-            line, reference => _variables.ContainsKey(reference.Groups[1].Value) ? reference.Value : $"${{{reference.Groups[1].Value}:?}}");
+        var guarded = RequiredVariableRegex().Replace(line, reference => $"${{{reference.Groups[1].Value}:?}}");
         var options = string.Concat(TlsFiles.Select(file => $"{file.Option} \"${file.Variable}\" "))
             + (Context.InsecureSkipVerify ? "-k " : "");
         return Context is { Exporter: null, Concerned.Metrics: { } url } && url.StartsWith("https:", StringComparison.Ordinal)
@@ -154,7 +142,7 @@ internal sealed partial class RunbookSubstitutions
             : guarded;
     }
 
-    /// <summary>Rewrites the curl, openssl and nc commands that connect to the affected endpoint if it is a Unix socket.</summary>
+    /// <summary>Rewrites the curl and openssl commands that connect to the affected endpoint if it is a Unix socket.</summary>
     private string AdaptToSocket(string line)
     {
         if (Context.Concerned is not { } affected || UnixSocketUrl.Parse(affected.Address) is null)
@@ -164,8 +152,7 @@ internal sealed partial class RunbookSubstitutions
 
         const string SocketPath = "\"${ENDPOINT#*://}\"";
         var metrics = $"\"${MetricsVariable}\"";
-        line = NetcatRegex().Replace(line, _ => $"nc -vzU {SocketPath}")
-            .Replace("-connect ${ENDPOINT#*://}", $"-unix {SocketPath}", StringComparison.Ordinal);
+        line = line.Replace("-connect ${ENDPOINT#*://}", $"-unix {SocketPath}", StringComparison.Ordinal);
         return affected.MetricsSocket is { } socket && ShellQuote(socket) is { } quoted
             ? line.Replace(metrics, $"--unix-socket {quoted} {metrics}", StringComparison.Ordinal)
             : line;
@@ -194,29 +181,18 @@ internal sealed partial class RunbookSubstitutions
     [GeneratedRegex(@"\b(?<name>[A-Z_]+)=(?<value>\S+)")]
     private static partial Regex AssignmentRegex();
 
-    [GeneratedRegex(@"nc -vz \$\(echo \$\{ENDPOINT#.*'\)")]
-    private static partial Regex NetcatRegex();
-
     [GeneratedRegex(
         @"member \{member\} on node \{(?<name>node)\}|(?:(?:member (?=\{member)|node (?=\{node)|cluster (?=\{cluster)))?"
         + @"\{(?<name>endpoint|member|node|cluster)\}")]
     private static partial Regex PlaceholderPhraseRegex();
-
-    /// <summary>Matches an address that the shell does not expand, even between double quotes. Members choose their own URLs.</summary>
-    [GeneratedRegex(@"^[A-Za-z0-9_./:%\[\]-]+\z")]
-    private static partial Regex PlainAddressRegex();
 
     /// <summary>Matches the example addresses and names that the reader must replace.</summary>
     [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b")]
     private static partial Regex ExampleValueRegex();
 
     /// <summary>Matches references to variables whose example values are not usable defaults.</summary>
-    [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|MEMBER|METRICS|NIC|NODE|ONE|PEER)\b")]
+    [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|MEMBER|NIC|NODE|ONE|PEER)\b")]
     private static partial Regex RequiredVariableRegex();
-
-    /// <summary>Matches a loop that runs a command on each member, with the leader last.</summary>
-    [GeneratedRegex(@"^for member in \$\(.+\); do (?<command>.+?)(?: \|\| break)?; done(?:\s{2,}#.*)?$")]
-    private static partial Regex MemberLoopRegex();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,@%+=-]+\z")]
     private static partial Regex ShellSafeRegex();

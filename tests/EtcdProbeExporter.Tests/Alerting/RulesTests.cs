@@ -33,7 +33,7 @@ public sealed class RulesTests
     [Fact]
     public void Alerts_and_runbooks_match_one_to_one() =>
         Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
-            .Should().BeEquivalentTo(ExpectedAlerts.Append("README"));
+            .Should().BeEquivalentTo(ExpectedAlerts.Concat(["README", "DatabaseSpace", "MemberWillNotStart", "Platforms"]));
 
     [Fact]
     public void Every_alert_has_a_severity_a_summary_a_description_and_links() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
@@ -96,24 +96,25 @@ public sealed class RulesTests
     {
         foreach (var alert in ExpectedAlerts)
         {
-            File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md")).Should()
-                .StartWith($"# {alert}\n").And
-                    .ContainAll("## What it means", "## How sure it is", "## Impact", "## Diagnosis", "## Remedy", "## Do not",
-                        "## Commands, by how")
-                .And.ContainAll("systemd", "crictl", "kubectl", "k3s", "RKE2", "talosctl");
+            File.ReadLines(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md"))
+                .Where(line => line.StartsWith("## ", StringComparison.Ordinal) || line == $"# {alert}").Should()
+                .Equal($"# {alert}", "## Meaning", "## Impact", "## Diagnosis", "## Mitigation");
         }
     }
 
-    /// <summary>The on-call engineer pastes these commands, so a runbook must set every variable that it uses.</summary>
+    /// <summary>The on-call engineer pastes these commands, so a variable must be set on the page or be guarded.</summary>
     [Fact]
     public void Runbooks_export_every_variable_that_their_commands_use()
     {
+        // The shell functions in Platforms.md set the first three. NODE is guarded when the page is rendered.
+        string[] shared = ["UNIT", "MANIFEST", "PARKED", "NODE"];
         foreach (var alert in ExpectedAlerts)
         {
             var page = File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md"));
             var exported = Regex.Matches(page, @"(?<=export (?:[A-Z_]+=\S+ )*)[A-Z_]+(?==)").Select(m => m.Value).ToHashSet();
 
-            Regex.Matches(page, @"\$\{?([A-Z_]+)").Select(m => m.Groups[1].Value).Should().BeSubsetOf(exported, alert);
+            Regex.Matches(page, @"\$\{?(?>([A-Z_]+))(?!:\?)").Select(m => m.Groups[1].Value).Except(shared).Should()
+                .BeSubsetOf(exported, alert);
             if (Regex.IsMatch(page, "^(etcdctl|etcd-probe-exporter check)", RegexOptions.Multiline))
             {
                 exported.Should().Contain("ETCDCTL_ENDPOINTS", alert);

@@ -20,12 +20,12 @@ public sealed class RunbookCommandTests
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
         cli.Output.Should().StartWith("EtcdDiskStalled\netcd member disk is stalled.\n\nDo now\n  ")
-            .And.Contain("Run etcd-probe-exporter check ")
+            .And.Contain("Check the disk and the kernel log on the member's node")
             .And.MatchRegex("(?s)\nDo now\n.*\nMeaning\n.*\nImpact\n.*\nDiagnosis\n.*\nMitigation\n");
     }
 
     [Theory]
-    [InlineData("EtcdWalFsyncSlow --endpoint 10.1.0.2:2379", "the disk of node 10.1.0.2. If member 10.1.0.2:2379 is")]
+    [InlineData("EtcdWalFsyncSlow --endpoint 10.1.0.2:2379", "the disk of node 10.1.0.2. If member 10.1.0.2:2379")]
     [InlineData("EtcdEndpointDown", "Do now\n  Run etcd-probe-exporter check or open the status page.")]
     public async Task Default_step_is_printed_only_if_it_applies_to_every_cause(string arguments, string expected) =>
         (await CliRun.RunAsync("runbook " + arguments)).Output.Should().Contain(expected);
@@ -47,7 +47,7 @@ public sealed class RunbookCommandTests
         {
             var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n');
 
-            lines.Where(text => text.Length > 100).Should().OnlyContain(text => text.StartsWith("    ") || text.Contains('`'), name);
+            lines.Should().OnlyContain(text => text.Length <= 100 || text.StartsWith("    ") || text.Contains('`'), name);
             lines.Should().OnlyContain(text => text.Count(c => c == '`') % 2 == 0, "a command must not be split across lines");
         }
     }
@@ -60,7 +60,8 @@ public sealed class RunbookCommandTests
         {
             var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n').Where(line => line.StartsWith("    ")).ToList();
 
-            lines.Where(line => line.Trim()[0] != '#').Should().NotContainMatch("*10.0.0.*").And.NotContainMatch("*=$ENDPOINT*");
+            lines.Where(line => !line.TrimStart().StartsWith('#')).Should()
+                .NotContain(line => line.Contains("10.0.0.") || line.Contains("=$ENDPOINT"), name);
         }
     }
 

@@ -81,7 +81,6 @@ public sealed class UnixSocketUrlTests
     [InlineData("export METRICS=http://10.0.0.1:2379/metrics", "export METRICS=https://m1/metrics")]
     [InlineData("export ENDPOINT=10.0.0.1:2379", "export ENDPOINT=unixs:///run/m1:0")]
     [InlineData("openssl s_client -connect ${ENDPOINT#*://} </dev/null", "openssl s_client -unix \"${ENDPOINT#*://}\" </dev/null")]
-    [InlineData(@"nc -vz $(echo ${ENDPOINT#*://} | sed 's/:\([0-9]*\)$/ \1/' | tr -d '[]')", "nc -vzU \"${ENDPOINT#*://}\"")]
     public void Runbook_commands_connect_to_the_socket(string command, string expected)
     {
         var cluster = CreateCluster("unixs:///run/m1:0") with { Tls = new TlsConfiguration { CaFile = "/pki/ca" } };

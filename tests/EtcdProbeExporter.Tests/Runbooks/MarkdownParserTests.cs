@@ -42,6 +42,6 @@ public sealed class MarkdownParserTests
         MarkdownParser.Parse(runbook).Where(block => block.Kind == MarkdownBlockKind.Commands).SelectMany(block => block.Lines)
             .SelectMany(new RunbookSubstitutions(new RunbookContext()).ExpandCommand)
             .Select(line => line.Split("  ")[0].TrimStart('#', ' '))
-            .Should().OnlyContain(command => pageText.Contains(command));
+            .Should().NotContain(command => !pageText.Contains(command));
     }
 }

@@ -61,6 +61,11 @@ public sealed class RunbookRenderingTests
 
         """);
 
+    [Fact]
+    public void First_step_links_to_the_shared_procedure_that_it_names() => RunbookPage.Render(
+        Runbook.Parse("EtcdEndpointDown", ""), new RunbookSubstitutions(new RunbookContext { DoNow = "See MemberWillNotStart." }), "")
+        .Should().Contain("<a href=\"MemberWillNotStart\">").And.NotContain("Platforms");
+
     [Theory]
     [InlineData("if true; then\n  echo a  # b\nfi")]
     [InlineData("echo a \\\nb")]
@@ -99,15 +104,6 @@ public sealed class RunbookRenderingTests
     [Fact]
     public void Control_characters_in_a_member_name_do_not_reach_the_terminal() =>
         FormatText("{member}", CreateContext("a\nb\u001b[2J")).Should().EndWith("  a\ufffdb\ufffd[2J\n");
-
-    [Fact]
-    public void Member_loop_is_not_unrolled_if_an_address_contains_shell_syntax()
-    {
-        const string Loop = "for member in $(list); do echo \"at $member\"; done";
-
-        new RunbookSubstitutions(new RunbookContext { Order = [new RunbookMember("http://a/$(id)", "a", true)] }).ExpandCommand(Loop)
-            .Should().Equal(Loop);
-    }
 
     private static RunbookContext CreateContext(string member) =>
         new() { Concerned = new RunbookEndpoint { Label = "a:2379", Address = "a:2379", Node = "a", Member = member } };

@@ -63,18 +63,14 @@ public sealed class RunbookSubstitutionsTests
             .Be("Stop the affected member: the member's node is unhealthy");
     }
 
-    /// <summary>Defragmenting the leader first could move leadership to a member that is about to be defragmented.</summary>
     [Fact]
-    public void Member_loop_is_unrolled_with_the_leader_last()
-    {
-        const string Loop = "for member in $(etcdctl endpoint status | sort); do ETCDCTL_ENDPOINTS=$member etcdctl defrag || break; done";
+    public void Context_lists_the_members_with_the_leader_last() => Context.Order.Should().Equal(
+        new RunbookMember("m1:2379", "m1", false), new RunbookMember("m3:2379", "m3", false), new RunbookMember("m2:2379", "m2", true));
 
-        Substitutions.ExpandCommand(Loop).Should().Equal(
-            "ETCDCTL_ENDPOINTS=m1:2379 etcdctl defrag     # m1",
-            "ETCDCTL_ENDPOINTS=m3:2379 etcdctl defrag     # m3",
-            "ETCDCTL_ENDPOINTS=m2:2379 etcdctl defrag     # m2 (leader)");
-        EmptySubstitutions.ExpandCommand(Loop).Should().Equal(Loop);
-    }
+    /// <summary>The reader may skip the export line, and some pages have none.</summary>
+    [Fact]
+    public void Required_variable_is_guarded_even_if_its_value_is_known() =>
+        Substitutions.ExpandCommand("talosctl -n $NODE shutdown").Should().Equal("talosctl -n ${NODE:?} shutdown");
 
     /// <summary>The member may require a client certificate, and there is no exporter to proxy the request.</summary>
     [Fact]
