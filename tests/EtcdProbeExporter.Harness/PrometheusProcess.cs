@@ -16,6 +16,8 @@ internal sealed class PrometheusProcess : IAsyncDisposable
         _http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(5) };
     }
 
+    public int Port => _http.BaseAddress!.Port;
+
     public static Task<PrometheusProcess> StartAsync(ExporterProcess exporter, params string[] arguments) =>
         StartAsync(exporter, "prometheus", arguments);
 

@@ -6,9 +6,19 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>A command in a runbook that operators paste into a shell: either a line of a code block or an inline code span.</summary>
 /// <param name="Page">The name of the runbook.</param>
 /// <param name="Text">The command.</param>
-/// <param name="Setup">The lines of the runbook that export variables.</param>
+/// <param name="Setup">The preceding lines of the runbook that assign variables.</param>
 internal sealed partial record RunbookSnippet(string Page, string Text, string Setup)
 {
+    /// <summary>
+    /// The pages whose code blocks are multi-line procedures. <see cref="RunbookRemediationTests"/> runs those blocks, so only the inline
+    /// commands of these pages are snippets.
+    /// </summary>
+    private static readonly string[] ProcedurePages =
+    [
+        "DatabaseSpace", "EtcdAlarmCorrupt", "EtcdAlarmNoSpace", "EtcdBackupOld", "EtcdBackupSmall", "EtcdCertificateExpiring",
+        "EtcdQuorumLost", "MemberWillNotStart", "Platforms",
+    ];
+
     /// <summary>Every distinct command, attributed to the first runbook that contains it.</summary>
     public static IReadOnlyList<RunbookSnippet> All { get; } =
     [
@@ -25,13 +35,24 @@ internal sealed partial record RunbookSnippet(string Page, string Text, string S
     {
         var page = Path.GetFileNameWithoutExtension(file);
         var parts = File.ReadAllText(file).Split("```");
-        var lines = parts.Where((_, i) => i % 2 == 1).SelectMany(block => block.Split('\n')).Select(line => line.Trim())
-            .Where(line => line.Length > 0 && line[0] != '#').ToList();
-        var setup = string.Join('\n', lines.Where(line => line.StartsWith("export ", StringComparison.Ordinal)));
-        var inline = parts.Where((_, i) => i % 2 == 0).SelectMany(text => InlineCodeRegex().Matches(text)).Select(m => m.Groups[1].Value)
-            .Where(text => text.Contains(' ', StringComparison.Ordinal) && !NonCommandRegex().IsMatch(text));
-        return lines.Concat(inline).Where(text => !text.StartsWith("export ", StringComparison.Ordinal))
-            .Select(text => new RunbookSnippet(page, text, setup));
+        var lines = parts.Where((_, i) => i % 2 == 1 && !ProcedurePages.Contains(page))
+            .SelectMany(block => block.Split('\n', StringSplitOptions.TrimEntries).Skip(1))
+            .Where(line => line.Length > 0 && line[0] != '#');
+        var inline = parts.Where((_, i) => i % 2 == 0).SelectMany(text => InlineCodeRegex().Matches(text))
+            .Select(m => m.Groups[1].Value).Where(text => InlineCommandRegex().IsMatch(text))
+            .Select(text => SubcommandNameRegex().IsMatch(text) ? $"{text} --help | grep '{text} '" : text);
+        var setup = "";
+        foreach (var text in lines.Concat(inline))
+        {
+            if (AssignmentRegex().IsMatch(text))
+            {
+                setup += text + "\n";
+            }
+            else
+            {
+                yield return new RunbookSnippet(page, text, setup);
+            }
+        }
     }
 
     private static IEnumerable<string> ExpandAlternatives(string pattern) => GroupRegex().Match(pattern) is { Success: true } group
@@ -42,15 +63,20 @@ internal sealed partial record RunbookSnippet(string Page, string Text, string S
     [GeneratedRegex("`([^`\n]+)`")]
     private static partial Regex InlineCodeRegex();
 
-    /// <summary>Matches inline code that is not a complete command: log lines, settings, flags and queries.</summary>
-    [GeneratedRegex(
-        @"^(?:-|\d|[\w-]+:|\w+\(|apply request |can only |dial tcp |failed to |leader changed|lost TCP |member |no leader|prober found "
-            + @"|no space left |slow fdatasync|waiting for )")]
-    private static partial Regex NonCommandRegex();
+    /// <summary>Distinguishes commands from log messages and settings: a command has a flag or variable, or names a known tool.</summary>
+    [GeneratedRegex(@"^(?:\w+=\S+ )*(?:[a-z][\w.-]* (?:.* )?(?:-+[a-z]|""?\$)|(?:\w+ctl|etcd-probe-exporter|etcdutl|k3s|kubeadm|rke2) )")]
+    private static partial Regex InlineCommandRegex();
+
+    /// <summary>Matches prose that only names an etcdctl subcommand. The test then checks that the subcommand exists.</summary>
+    [GeneratedRegex("^etcdctl(?: [a-z][a-z-]*)+$")]
+    private static partial Regex SubcommandNameRegex();
+
+    [GeneratedRegex(@"^(?:export |[a-z_]+=\$\()")]
+    private static partial Regex AssignmentRegex();
 
     [GeneratedRegex(@"""\$METRICS"" \| grep (?:-E )?'?(?<pattern>[^\s']+)")]
     private static partial Regex MetricGrepRegex();
 
-    [GeneratedRegex(@"\(([^()]*)\)(?!\?)")]
+    [GeneratedRegex(@"\(([^()]*)\)\??")]
     private static partial Regex GroupRegex();
 }
