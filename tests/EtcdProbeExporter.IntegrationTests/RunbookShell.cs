@@ -58,7 +58,7 @@ internal sealed class RunbookShell : IDisposable
     /// <summary>The calls, as "exit code, program, arguments", that may fail on a healthy cluster.</summary>
     private static readonly string[] ExpectedFailures =
     [
-        @"141 .*", // SIGPIPE, after head has read enough.
+        @"141 (?!etcd).*", // SIGPIPE, after head has read enough. For etcdctl, it could hide a usage error.
         @"\d+ (timeout \d+ )?etcdctl watch .*", // A watch runs until it is stopped.
         @"1 etcd-probe-exporter check-disk .*", // The disk is slow.
         @"[12] etcd-probe-exporter check --upgrade-to .*", // There is a blocker, or the members are newer.

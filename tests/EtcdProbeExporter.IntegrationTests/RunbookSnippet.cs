@@ -10,8 +10,8 @@ namespace EtcdProbeExporter.IntegrationTests;
 internal sealed partial record RunbookSnippet(string Page, string Text, string Setup)
 {
     /// <summary>
-    /// The pages whose code blocks are multi-line procedures. <see cref="RunbookRemediationTests"/> runs those blocks, so only the inline
-    /// commands of these pages are snippets.
+    /// The pages whose code blocks are multi-line procedures. End-to-end tests such as <see cref="RunbookRemediationTests"/> run those
+    /// blocks, so only the inline commands of these pages are snippets.
     /// </summary>
     private static readonly string[] ProcedurePages =
     [
