@@ -14,6 +14,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
         nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(LongTermAlertingTests), nameof(SecuredRecoveryTests),
         nameof(RestoreTests), nameof(FaultTests), nameof(UpgradeTests), nameof(SlowDiskTests), nameof(SecuredClusterTests),
         nameof(WatchTests), nameof(AlarmTests), nameof(SecretRotationTests), nameof(MembershipTests), nameof(RunbookCommandTests),
+        nameof(RunbookRemediationTests), nameof(RunbookMemberTests), nameof(RunbookRestoreTests),
         nameof(HistoryTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(DiscoveryTests), nameof(CheckTests),
     ];
 

@@ -1,0 +1,50 @@
+#!/bin/bash
+# PID 1 of a SimulatedNode. Hides the machine's configuration and state, then stands in for the kubelet.
+# Usage: init.sh HOSTNAME SHARED_DIRECTORY ETCD [TOOL...]
+set -euo pipefail
+[ $$ = 1 ] || { echo "must run in new namespaces" >&2; exit 1; }
+name=$1 shared=$2 etcd=$3
+shift 3
+
+mount --make-rprivate /
+mount -t tmpfs -o mode=755 tmpfs /run
+mkdir -p /run/node/{bin,upper,work} /run/shared
+mount --bind "$shared" /run/shared
+mount --bind "$etcd" /usr/bin/etcd # The path in Debian's unit.
+for tool in "$@"; do
+  touch "/run/node/bin/${tool##*/}"
+  mount --bind -o ro "$tool" "/run/node/bin/${tool##*/}"
+done
+ln -s /usr/bin/env /run/node/bin/env
+install "${0%/*}/systemctl.sh" /run/node/bin/systemctl
+install "${0%/*}/journalctl.sh" /run/node/bin/journalctl
+
+mount -t overlay -o lowerdir=/etc,upperdir=/run/node/upper,workdir=/run/node/work overlay /etc
+mount -t tmpfs tmpfs /dev/shm # faketime names its semaphores by process ID, which is not unique across nodes.
+mkdir -p /etc/kubernetes /etc/etcd
+for directory in /etc/kubernetes /etc/etcd /var/lib /var/log /var/tmp /srv; do
+  mount -t tmpfs -o mode=755 tmpfs "$directory"
+done
+sed -i '/^[^#]/d' /etc/default/etcd # The packaged file has only comments.
+install -d -m 700 -o etcd -g etcd /var/lib/etcd # As the package's postinst does.
+echo "$name" >/proc/sys/kernel/hostname
+ip link set lo up
+echo ready
+
+# Runs the manifest's command while the manifest exists, and restarts it when the manifest changes or the process exits.
+set +e
+manifest=/etc/kubernetes/manifests/etcd.yaml logs=/var/log/pods/kube-system_etcd-${name}_0/etcd running='' pid=''
+while sleep 0.2; do
+  wanted=''
+  [ -e /run/node/kubelet-paused ] || wanted=$(cat $manifest 2>/dev/null)
+  if [ "$pid" ] && { [ "$wanted" != "$running" ] || [ ! -e "/proc/$pid" ]; }; then
+    kill "$pid" 2>/dev/null
+    wait "$pid"
+    pid=''
+  elif [ -z "$pid" ] && [ "$wanted" ]; then
+    mkdir -p "$logs"
+    mapfile -t arguments < <(sed -n 's/^    - --/--/p' <<<"$wanted")
+    env -i ETCD_UNSUPPORTED_ARCH=arm64 /usr/bin/etcd "${arguments[@]}" >>"$logs/0.log" 2>&1 &
+    pid=$! running=$wanted
+  fi
+done

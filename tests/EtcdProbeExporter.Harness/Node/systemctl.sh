@@ -1,0 +1,41 @@
+#!/bin/bash
+# Stands in for systemctl on a SimulatedNode, where systemd cannot run. It starts etcd as Debian's packaged unit specifies.
+# The output of "show" follows print_property in systemd's src/systemctl/systemctl-show.c.
+set -euo pipefail
+unit=/lib/systemd/system/etcd.service pid_file=/run/etcd.pid
+
+directive() { [ ! -e /run/node/no-unit ] || return 0; sed -n "s/%H/$HOSTNAME/; s/%p/etcd/; s/^$1=//p" $unit; }
+is_active() { [ -s $pid_file ] && [ -e "/proc/$(<$pid_file)" ]; }
+
+start() {
+  local variables variable command
+  mapfile -t variables < <(directive Environment; sed -n 's/"//g; /^[A-Z]/p' "$(directive EnvironmentFile | sed 's/^-//')")
+  command=$(directive ExecStart)
+  for variable in "${variables[@]}"; do
+    [[ $variable != DAEMON_ARGS=* ]] || arguments=${variable#*=}
+  done
+  read -ra command <<<"${command/\$DAEMON_ARGS/$arguments}"
+  cd /
+  setsid setpriv --reuid "$(directive User)" --regid "$(directive User)" --init-groups \
+    env -i ETCD_UNSUPPORTED_ARCH=arm64 "${variables[@]}" "${command[@]}" </dev/null >>/var/log/etcd.journal 2>&1 &
+  echo $! >$pid_file
+}
+
+case $* in
+  'show etcd -p Environment') echo "Environment=$(directive Environment | paste -sd ' ')" ;;
+  'show etcd -p EnvironmentFiles') directive EnvironmentFile | sed -E 's/^-(.*)/EnvironmentFiles=\1 (ignore_errors=yes)/' ;;
+  'show etcd -p ExecStart') directive ExecStart | sed -E 's/^(\S+).*/ExecStart={ path=\1 ; argv[]=& ; ignore_errors=no ; pid=0 }/' ;;
+  'show etcd -p User') echo "User=$(directive User)" ;;
+  *)
+    [ ! -e /run/node/no-unit ] || { echo "Unit etcd.service not found." >&2; exit 5; }
+    case $* in
+      'cat etcd') cat $unit ;;
+      'start --no-block etcd') is_active || start ;;
+      'stop etcd')
+        if is_active; then kill "$(<$pid_file)"; fi
+        while is_active; do sleep 0.1; done
+        ;;
+      *) echo "the stand-in does not support: systemctl $*" >&2; exit 1 ;;
+    esac
+    ;;
+esac
