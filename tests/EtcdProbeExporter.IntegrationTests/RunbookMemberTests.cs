@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using static EtcdProbeExporter.IntegrationTests.RunbookProcedures;
 
@@ -122,6 +124,24 @@ public sealed class RunbookMemberTests
         var known = typeof(RunbookProcedures).GetProperties().Select(property => (string?)property.GetValue(null));
 
         Pages.SelectMany(ReadBlocks).Except(known).Should().BeEmpty();
+    }
+
+    /// <summary>
+    /// The other tests paste the Markdown, but operators copy from the exporter, which adds guards to required variables.
+    /// </summary>
+    [EtcdFact]
+    public async Task Exporter_serves_the_scripts_as_they_are_tested()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        foreach (var page in Pages)
+        {
+            var text = WebUtility.HtmlDecode(Regex.Replace(await exporter.GetPageAsync($"/runbooks/{page}"), "<[^>]*>", ""));
+            text = Regex.Replace(text, @"\$\{(\w+):\?\}", "$$$1");
+
+            ReadBlocks(page).Where(block => block.Contains("\n  ", StringComparison.Ordinal) && block != Connect)
+                .Where(script => !text.Contains(script, StringComparison.Ordinal)).Should().BeEmpty();
+        }
     }
 
     /// <summary>Starts etcd, waits for one of the log lines in the table row with this cause, and stops etcd.</summary>
