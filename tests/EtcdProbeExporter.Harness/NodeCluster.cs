@@ -68,7 +68,9 @@ internal sealed class NodeCluster : IAsyncDisposable
 
     public async Task<SimulatedNode> GetLeaderAsync()
     {
-        var status = await EtcdctlAsync(_nodes[0], "endpoint status --cluster | grep ', true, false, '");
+        // Since etcd 3.6, --cluster logs in to every member, and a learner rejects that.
+        var voters = $"$({Etcdctl} member list | grep 'false$' | cut -d' ' -f5 | tr -d , | paste -sd,)";
+        var status = await EtcdctlAsync(_nodes[0], $"endpoint status --endpoints {voters} | grep ', true, false, '");
         return _nodes.Single(node => status.Contains(node.Endpoint, StringComparison.Ordinal));
     }
 
@@ -143,7 +145,7 @@ internal sealed class NodeCluster : IAsyncDisposable
     }
 
     /// <summary>Writes the certificates and the manifest, which is parked until the member is started. The nodes share one CA.</summary>
-    private Task<string> RunKubeadmAsync(SimulatedNode node) => node.RunAsync($$"""
+    private static Task<string> RunKubeadmAsync(SimulatedNode node) => node.RunAsync($$"""
         cat >{{KubeadmConfig}} <<EOF
         apiVersion: kubeadm.k8s.io/v1beta4
         kind: InitConfiguration

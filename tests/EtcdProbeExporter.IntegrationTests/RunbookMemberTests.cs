@@ -50,7 +50,7 @@ public sealed class RunbookMemberTests
         await cluster.EtcdctlAsync(node, "put known before");
         await node.StopEtcdAsync();
 
-        (await leader.PasteAsync(ShowStatus).StopsAsync($"status of endpoint {node.Endpoint}")).Should().Contain($"| {leader.Endpoint} |");
+        (await leader.PasteAsync(ShowStatus).StopsAsync($"status of endpoint {node.Endpoint}")).Should().Contain($" {leader.Endpoint} ");
         await cluster.PasteAsync(leader, Restart).StopsAsync($"STOP: http://{node.Endpoint} is unhealthy");
         await cluster.PasteAsync(leader, $"MEMBER={leader.Name}", Replace).StopsAsync($"STOP: http://{node.Endpoint} is unhealthy");
         await node.RunAsync("mv /var/lib/etcd/default /srv/intact");
