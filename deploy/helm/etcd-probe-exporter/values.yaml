@@ -84,8 +84,11 @@ scrapeConfig:
   additionalLabels: {}
 
 # PrometheusRule with the alerting rules. The rules cover all etcd clusters, so enable them in only one release.
+alertmanagerConfig:
+  enabled: true
 prometheusRule:
   enabled: true
+  watchdog: false
   additionalLabels: {}
 
 # Dashboard ConfigMaps for the Grafana sidecar. Enable them in only one release.

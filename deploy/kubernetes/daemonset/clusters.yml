@@ -3,6 +3,6 @@ clusters:
   - name: prod
     discover: true
     tls:
-      ca_file: /pki/ca.crt
-      cert_file: /pki/healthcheck-client.crt
-      key_file: /pki/healthcheck-client.key
+      ca_file: /etc/kubernetes/pki/etcd/ca.crt
+      cert_file: /etc/kubernetes/pki/etcd/healthcheck-client.crt
+      key_file: /etc/kubernetes/pki/etcd/healthcheck-client.key

@@ -44,9 +44,16 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: config, mountPath: /config, readOnly: true }
-            - { name: pki, mountPath: /pki, readOnly: true }
+            # Single files, because the directory also contains the CA's private key. The node's paths make runbook commands work on the node.
+            - { name: etcd-ca, mountPath: /etc/kubernetes/pki/etcd/ca.crt, readOnly: true }
+            - { name: etcd-cert, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.crt, readOnly: true }
+            - { name: etcd-key, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.key, readOnly: true }
       volumes:
         - name: config
           configMap: { name: etcd-probe-exporter }
-        - name: pki
-          hostPath: { path: /etc/kubernetes/pki/etcd, type: Directory }
+        - name: etcd-ca
+          hostPath: { path: /etc/kubernetes/pki/etcd/ca.crt, type: File }
+        - name: etcd-cert
+          hostPath: { path: /etc/kubernetes/pki/etcd/healthcheck-client.crt, type: File }
+        - name: etcd-key
+          hostPath: { path: /etc/kubernetes/pki/etcd/healthcheck-client.key, type: File }

@@ -15,6 +15,9 @@ patches:
       - op: replace
         path: /spec/template/spec/nodeSelector
         value: { node-role.kubernetes.io/etcd: "true" }
-      - op: replace
-        path: /spec/template/spec/volumes/1/hostPath/path
-        value: /var/lib/rancher/k3s/server/tls/etcd
+      - { op: replace, path: /spec/template/spec/volumes/1/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt }
+      - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/1/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt }
+      - { op: replace, path: /spec/template/spec/volumes/2/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/client.crt }
+      - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/2/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/client.crt }
+      - { op: replace, path: /spec/template/spec/volumes/3/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/client.key }
+      - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/3/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/client.key }

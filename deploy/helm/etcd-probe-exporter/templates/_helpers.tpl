@@ -58,11 +58,11 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
   {{- /* The DaemonSet passes the local member's endpoint as a flag. The other members are discovered. */}}
   {{- $_ := set $cluster "discover" true }}
   {{- if eq $etcd.distribution "kubeadm" }}
-    {{- $_ := set $cluster "tls" (dict "ca_file" "/pki/ca.crt" "cert_file" "/pki/healthcheck-client.crt" "key_file" "/pki/healthcheck-client.key") }}
+    {{- $_ := set $cluster "tls" (dict "ca_file" (print (include "exporter.pki" .) "/ca.crt") "cert_file" (print (include "exporter.pki" .) "/healthcheck-client.crt") "key_file" (print (include "exporter.pki" .) "/healthcheck-client.key")) }}
   {{- else }}
     {{- /* In k3s and RKE2, the etcd client port serves only gRPC, so metrics come from port 2381. */}}
     {{- $_ := set $cluster "metrics_url" "http://{host}:2381/metrics" }}
-    {{- $_ := set $cluster "tls" (dict "ca_file" "/pki/server-ca.crt" "cert_file" "/pki/client.crt" "key_file" "/pki/client.key") }}
+    {{- $_ := set $cluster "tls" (dict "ca_file" (print (include "exporter.pki" .) "/server-ca.crt") "cert_file" (print (include "exporter.pki" .) "/client.crt") "key_file" (print (include "exporter.pki" .) "/client.key")) }}
   {{- end }}
 {{- else if not .Values.config }}
   {{- if not $etcd.endpoints }}

@@ -1,4 +1,8 @@
 {{- $onNodes := include "exporter.pki" . }}
+{{- $files := dict "etcd-ca" "server-ca.crt" "etcd-cert" "client.crt" "etcd-key" "client.key" }}
+{{- if eq .Values.etcd.distribution "kubeadm" }}
+{{- $files = dict "etcd-ca" "ca.crt" "etcd-cert" "healthcheck-client.crt" "etcd-key" "healthcheck-client.key" }}
+{{- end }}
 {{- if ne .Values.etcd.distribution "kubeadm-sidecar" }}
 apiVersion: apps/v1
 kind: {{ ternary "DaemonSet" "Deployment" (ne $onNodes "") }}
@@ -100,7 +104,9 @@ spec:
           volumeMounts:
             - { name: config, mountPath: /config, readOnly: true }
             {{- if $onNodes }}
-            - { name: pki, mountPath: /pki, readOnly: true }
+            {{- range $name, $file := $files }}
+            - { name: {{ $name }}, mountPath: {{ $onNodes }}/{{ $file }}, readOnly: true }
+            {{- end }}
             {{- else if .Values.etcd.existingSecret }}
             - { name: tls, mountPath: /tls, readOnly: true }
             {{- end }}
@@ -111,8 +117,10 @@ spec:
         - name: config
           configMap: { name: {{ include "exporter.fullname" . }} }
         {{- if $onNodes }}
-        - name: pki
-          hostPath: { path: {{ $onNodes }}, type: Directory }
+        {{- range $name, $file := $files }}
+        - name: {{ $name }}
+          hostPath: { path: {{ $onNodes }}/{{ $file }}, type: File }
+        {{- end }}
         {{- else if .Values.etcd.existingSecret }}
         - name: tls
           secret: { secretName: {{ .Values.etcd.existingSecret }} }

@@ -29,7 +29,10 @@ spec:
         readOnlyRootFilesystem: true
         capabilities: { drop: [ALL] }
       volumeMounts:
-        - { name: etcd-certs, mountPath: /etc/kubernetes/pki/etcd, readOnly: true } # kubeadm's pod already defines this volume
+        # Single files from a volume that kubeadm's pod already defines, because the directory also contains the CA's private key.
+        - { name: etcd-certs, mountPath: /etc/kubernetes/pki/etcd/ca.crt, subPath: ca.crt, readOnly: true }
+        - { name: etcd-certs, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.crt, subPath: healthcheck-client.crt, readOnly: true }
+        - { name: etcd-certs, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.key, subPath: healthcheck-client.key, readOnly: true }
         - { name: etcd-probe-config, mountPath: /config, readOnly: true }
         # A dedicated subdirectory on etcd's disk for the disk probe. The exporter has no access to etcd's data files.
         - { name: etcd-data, mountPath: /disk, subPath: etcd-probe-exporter }

@@ -1,0 +1,68 @@
+# Example Alertmanager configuration for these rules. Replace the receivers with your own.
+# Routing is by severity: critical pages, warning opens a ticket, and info is dropped.
+# The webhooks pass annotations through unchanged. If your notification template turns runbook_url into a link, generate the rules with
+# --set runbook_url=URL. Otherwise the annotation is the command "etcd-probe-exporter runbook NAME" while no exporter is being scraped.
+route:
+  receiver: tickets
+  # One ticket per alert name and cluster.
+  group_by: [alertname, etcd_cluster, cluster]
+  group_wait: 30s
+  group_interval: 5m
+  repeat_interval: 24h
+  routes:
+    # Always fires. Send it to an external dead man's switch that pages when the notifications stop.
+    - matchers: [alertname = EtcdProbeWatchdog]
+      receiver: watchdog
+      group_wait: 0s
+      group_interval: 1m
+      repeat_interval: 1m
+    - matchers: [severity = info]
+      receiver: nobody
+    # One page per cluster, containing all of its critical alerts.
+    - matchers: [severity = critical]
+      receiver: pager
+      group_by: [etcd_cluster, cluster]
+      group_wait: 10s
+      group_interval: 1m
+      repeat_interval: 4h
+
+# These rules inhibit only redundant alerts. An alert about a cause never inhibits an alert about a symptom.
+# Alertmanager treats a label that is missing from both alerts as equal, so each rule requires its identifying label to be present.
+inhibit_rules:
+  # During a write outage, alerts about failure tolerance, budgets, latency and terms add no information.
+  - source_matchers: [alertname =~ "EtcdClusterWritesFailing|EtcdQuorumLost", etcd_cluster != ""]
+    target_matchers: [alertname =~ "EtcdFaultToleranceExhausted|EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdTermDivergence", etcd_cluster != ""]
+    equal: [etcd_cluster, cluster]
+  # A confirmed split brain or a stale leader inhibits the weaker signs of the same problem.
+  - source_matchers: [alertname = EtcdSplitBrain, severity = critical, etcd_cluster != ""]
+    target_matchers: [alertname =~ "EtcdSplitBrain|EtcdStaleLeader|EtcdTermDivergence", severity = warning, etcd_cluster != ""]
+    equal: [etcd_cluster, cluster]
+  - source_matchers: [alertname = EtcdStaleLeader, etcd_cluster != ""]
+    target_matchers: [alertname = EtcdTermDivergence, etcd_cluster != ""]
+    equal: [etcd_cluster, cluster]
+  # A critical alert inhibits the warning for the same condition.
+  - source_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = critical, instance != ""]
+    target_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = warning, instance != ""]
+    equal: [alertname, cluster, job, instance]
+  - source_matchers: [alertname = EtcdDiskSpaceLow, severity = critical, instance != ""]
+    target_matchers: [alertname = EtcdDiskSpaceLow, severity = warning, instance != ""]
+    equal: [cluster, job, instance, resource]
+  - source_matchers: [alertname =~ "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn", severity = critical, etcd_cluster != ""]
+    target_matchers: [alertname =~ "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn", severity = warning, etcd_cluster != ""]
+    equal: [alertname, etcd_cluster, cluster]
+  # Sidecars share a loopback endpoint, so the next two rules also compare the member or the node.
+  - source_matchers: [alertname = EtcdDatabaseFillingUp, severity = critical, etcd_cluster != "", etcd_endpoint != ""]
+    target_matchers: [alertname =~ "EtcdDatabaseFillingUp|EtcdDatabaseQuotaLow", severity = warning, etcd_cluster != "", etcd_endpoint != ""]
+    equal: [etcd_cluster, cluster, etcd_endpoint, etcd_member]
+  - source_matchers: [alertname = EtcdCertificateExpiring, severity = critical, etcd_cluster != ""]
+    target_matchers: [alertname = EtcdCertificateExpiring, severity = warning, etcd_cluster != ""]
+    equal: [etcd_cluster, cluster, etcd_endpoint, node, side]
+
+receivers:
+  - name: nobody
+  - name: pager
+    webhook_configs: [{ url: "http://127.0.0.1:9099/pager" }] # your pager: pagerduty_configs, opsgenie_configs, ...
+  - name: tickets
+    webhook_configs: [{ url: "http://127.0.0.1:9099/tickets" }] # your ticket queue or chat
+  - name: watchdog
+    webhook_configs: [{ url: "http://127.0.0.1:9099/watchdog", send_resolved: false }] # your dead man's switch
