@@ -1,1 +1,1 @@
-operator/prometheusrule.yaml
+../../rules/prometheusrule.yaml

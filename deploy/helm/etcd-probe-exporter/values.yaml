@@ -1,30 +1,81 @@
-# Most installations set only etcd.distribution (or etcd.endpoints and etcd.existingSecret) and kubePrometheusStack.release.
+# Most installations set only image.registry, etcd.distribution (or etcd.endpoints and etcd.existingSecret), kubePrometheusStack.release
+# and the two links in prometheusRule.settings.
+
+# Set to false to install nothing. A parent chart can use this value as the condition of its dependency.
+enabled: true
 
 etcd:
   # Selects which etcd to probe and how the exporter is deployed:
-  #   kubeadm, k3s, rke2  This Kubernetes cluster's own etcd. Runs a DaemonSet on the etcd nodes and uses their certificates.
-  #                       Install the release in the kube-system namespace.
-  #   kubeadm-sidecar     The exporter runs as a sidecar in kubeadm's etcd static pods (see docs/kubernetes.md).
-  #   ""                  Any other etcd cluster. Runs a Deployment that probes etcd.endpoints.
+  #   kubeadm, k3s, rke2, talos  This Kubernetes cluster's own etcd. Runs a DaemonSet on the etcd nodes and mounts their CA certificate and
+  #                              client key pair. The namespace must allow privileged pods, as kube-system usually does.
+  #   kubeadm-sidecar            The exporter runs as a sidecar in kubeadm's etcd static pods (see docs/kubernetes.md).
+  #   ""                         Any other etcd cluster. Runs a Deployment that probes etcd.endpoints.
   distribution: ""
   # etcd client URLs, such as https://10.90.4.97:2379.
   endpoints: []
-  # Name of a Secret in the release namespace that contains ca.crt, tls.crt and tls.key. If empty, no client certificate is used.
+  # Name of a Secret that contains ca.crt, tls.crt and tls.key. It is mounted at /tls. If empty, no client certificate is used.
   existingSecret: ""
   # Value of the etcd_cluster label. Must be unique for each etcd cluster.
   name: prod
   # Probe settings, such as interval, timeout and write. See docs/configuration.md.
   probe: {}
+  # URL of the members' own metrics, such as http://{host}:2381/metrics, if the client port does not serve them.
+  metricsUrl: ""
+  # etcd authentication. The Secret contains the key "password" and is mounted at /auth.
+  auth:
+    username: ""
+    existingSecret: ""
 
 kubePrometheusStack:
   # Helm release name of kube-prometheus-stack (helm list -A). Sets the "release" label, without which the stack's Prometheus ignores the
   # ServiceMonitor, ScrapeConfig and PrometheusRule. If empty, the label is omitted.
   release: kube-prometheus-stack
 
-# Complete exporter configuration, which replaces the generated one. Use it for multiple clusters, authentication or backup monitoring.
+# Complete exporter configuration, for example for multiple clusters. It replaces the generated one, so it cannot be combined with
+# etcd.name, etcd.endpoints, etcd.probe, etcd.metricsUrl, etcd.auth.username or backups.patterns. A DaemonSet probes only one cluster.
 config: {}
 
+# Keeps events and incidents across restarts.
+journal:
+  enabled: false
+  # Such as 64MiB. If empty, the exporter's default applies.
+  maxSize: ""
+  # DaemonSet only: the directory on each node.
+  hostPath: /var/lib/etcd-probe-exporter
+  # Deployment only: a PersistentVolumeClaim. If empty, the chart creates one, and deletes it on uninstall.
+  existingClaim: ""
+  storageClass: ""
+  size: 1Gi
+
+# Monitors the age and size of etcd backups.
+backups:
+  # A volume source that is mounted read-only at /backup, such as {persistentVolumeClaim: {claimName: etcd-backups}}. The exporter drops
+  # all capabilities, so even root needs permission to list the directory.
+  volume: {}
+  # Such as [/backup/etcd-*.db].
+  patterns: []
+
+# Measures fsync latency on etcd's disk.
+disk:
+  # A volume source that is mounted at /disk, such as {hostPath: {path: /var/lib/etcd/etcd-probe-exporter, type: DirectoryOrCreate}}.
+  volume: {}
+  # Such as 10s. If empty, the exporter's default applies.
+  interval: ""
+
+# TLS and passwords for the exporter's own port. The kubelet's probes and the scrape configuration are adjusted to match.
+web:
+  # Name of a Secret that contains tls.crt, tls.key and ca.crt. It is mounted at /web-tls. Prometheus expects the certificate to be valid
+  # for the Service's name, NAME.NAMESPACE.svc.
+  tlsSecret: ""
+  # Contents of --web.config.file, such as basic_auth_users or tls_server_config.client_auth_type. See docs/configuration.md.
+  config: {}
+  # Prometheus Operator tlsConfig and basicAuth for both jobs. Their Secrets, including tlsSecret, must be in the monitors' namespace.
+  scrape:
+    tlsConfig: {}
+    basicAuth: {}
+
 image:
+  # The image is not published. Without a registry it is never pulled, so the nodes must already have it.
   registry: ""
   repository: etcd-probe-exporter
   # Defaults to the chart's appVersion.
@@ -33,26 +84,60 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
+global:
+  # Overrides image.registry.
+  imageRegistry: ""
+  # Used if imagePullSecrets is empty.
+  imagePullSecrets: []
+
 nameOverride: ""
 fullnameOverride: ""
+namespaceOverride: ""
+# Added to every resource. The labels are also added to the pods.
+commonLabels: {}
+commonAnnotations: {}
 
 # Number of replicas (Deployment only). Each replica probes etcd independently.
 replicas: 1
+# Annotations of the Deployment or DaemonSet.
+annotations: {}
+# The DaemonSet's updateStrategy or the Deployment's strategy.
+updateStrategy: {}
+revisionHistoryLimit: null
+# Deployment only. Fields of a PodDisruptionBudget, such as {maxUnavailable: 1}.
+podDisruptionBudget: {}
+
+# The exporter does not use the Kubernetes API, so no token is mounted.
+serviceAccount:
+  create: false
+  name: ""
+  annotations: {}
 
 extraArgs: []
 extraEnv: []
+extraEnvFrom: []
 # Additional Secrets to mount. Each item has the form {name: volume, secretName: secret, mountPath: /path}.
 extraSecretMounts: []
+extraVolumes: []
+extraVolumeMounts: []
+extraContainers: []
+initContainers: []
+# Additional resources, as objects or strings. They are rendered as templates.
+extraManifests: []
 
 podAnnotations: {}
 podLabels: {}
-# If set, each of these six values replaces the chart's default for the selected etcd.distribution.
+# If set, each of these six values replaces the chart's default for the selected etcd.distribution. A DaemonSet keeps running as the owner
+# of the client key unless you choose another user.
 podSecurityContext: {}
 securityContext: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}
 priorityClassName: ""
+topologySpreadConstraints: []
+dnsConfig: {}
+hostAliases: []
 
 resources:
   requests: { cpu: 50m, memory: 96Mi }
@@ -65,14 +150,43 @@ readinessProbe:
   httpGet: { path: /-/ready, port: metrics }
 
 service:
+  type: ClusterIP
+  port: 10379
+  nodePort: null
+  ipFamilyPolicy: ""
   annotations: {}
   labels: {}
 
-# Prometheus Operator ServiceMonitor for the exporter's metrics.
+# Exposes the status page and the runbooks. They require no password unless web.config sets one.
+ingress:
+  enabled: false
+  ingressClassName: ""
+  # Host names. The first is the default for prometheusRule.settings.runbook_url.
+  hosts: []
+  tls: []
+  annotations: {}
+  labels: {}
+
+# Deployment only. Allows ingress to the exporter's port.
+networkPolicy:
+  enabled: false
+  # Allowed sources. If empty, all are allowed.
+  from: []
+  # Egress rules. If empty, this policy does not restrict egress. The exporter needs DNS and ports 2379, 2380 and 2381.
+  egress: []
+
+# Prometheus Operator ServiceMonitor for the exporter's metrics. Here and below, an empty namespace means the exporter's.
 serviceMonitor:
   enabled: true
+  namespace: ""
   interval: 15s
+  scrapeTimeout: ""
   additionalLabels: {}
+  annotations: {}
+  targetLabels: []
+  # Applied after the chart's own, which set job and node.
+  relabelings: []
+  metricRelabelings: []
   # Keeps the classic buckets, which two alerts need, when Prometheus ingests native histograms. Set to false for older Prometheus Operator
   # versions that do not support this field.
   scrapeClassicHistograms: true
@@ -80,20 +194,48 @@ serviceMonitor:
 # Prometheus Operator ScrapeConfig for etcd's own metrics, proxied through the exporter.
 scrapeConfig:
   enabled: true
+  namespace: ""
   interval: 15s
+  scrapeTimeout: ""
   additionalLabels: {}
+  annotations: {}
+  relabelings: []
+  metricRelabelings: []
 
 # PrometheusRule with the alerting rules. The rules cover all etcd clusters, so enable them in only one release.
-alertmanagerConfig:
-  enabled: true
 prometheusRule:
   enabled: true
-  watchdog: false
+  namespace: ""
   additionalLabels: {}
+  annotations: {}
+  # Installs EtcdProbeWatchdog, which always fires. Route it first, because kube-prometheus-stack discards only the alert named Watchdog.
+  watchdog: false
+  # Alerts to omit, such as {EtcdTermDivergence: true}.
+  disabled: {}
+  # The keys of "etcd-probe-exporter rules --values", dotted or nested (see docs/rules.md). For example:
+  #   profile: slow-disk
+  #   EtcdWalFsyncSlow.page: 1s
+  #   labels.team: platform
+  # scrape_interval follows the two intervals above if one is longer than 15s.
+  settings:
+    # Grafana's base URL. If empty, alerts link to the status page at a pod's IP address.
+    dashboard_url: ""
+    # Such as https://etcd-probe.example.com/runbooks/{name}. If empty, alerts link to the Ingress or else to a pod's IP address.
+    runbook_url: ""
+
+# AlertmanagerConfig with inhibition rules, so that a hung disk pages once. It is installed with the PrometheusRule, if the cluster has the
+# CRD. The operator applies it only to alerts whose namespace label is its own namespace, so every alert gets that label.
+alertmanagerConfig:
+  enabled: true
+  namespace: ""
+  additionalLabels: {}
+  annotations: {}
 
 # Dashboard ConfigMaps for the Grafana sidecar. Enable them in only one release.
 dashboards:
   enabled: true
+  namespace: ""
   label: grafana_dashboard
   labelValue: "1"
+  additionalLabels: {}
   annotations: {}

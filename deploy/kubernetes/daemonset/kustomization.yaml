@@ -1,7 +1,7 @@
 # Runs one exporter on every kubeadm control plane node. The etcd pods are not modified.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# The pods use hostNetwork and a hostPath volume. Any other namespace needs the label pod-security.kubernetes.io/enforce: privileged.
+# The pods use hostNetwork and hostPath volumes, so Pod Security admission must allow privileged pods in this namespace.
 namespace: kube-system
 resources: [daemonset.yaml]
 components: [../common, ../operator, ../dashboards]
@@ -9,9 +9,17 @@ configMapGenerator:
   - name: etcd-probe-exporter
     files: [clusters.yml]
     options: { disableNameSuffixHash: true } # the exporter reloads changes automatically
-replacements: # insert the namespace into the ScrapeConfig's service discovery URL
+patches:
+  - target: { kind: ScrapeConfig, name: etcd }
+    patch: |-
+      # A member is named after its Node.
+      - { op: add, path: /spec/relabelings/-, value: { action: replace, sourceLabels: [etcd_member], targetLabel: node } }
+replacements:
+  # Inserts the namespace into the service discovery URL, and into the alert label that the operator requires for the AlertmanagerConfig.
   - source: { kind: Service, name: etcd-probe-exporter, fieldPath: metadata.namespace }
     targets:
       - select: { kind: ScrapeConfig, name: etcd }
         fieldPaths: [spec.httpSDConfigs.0.url]
         options: { delimiter: ".", index: 1 }
+      - select: { kind: PrometheusRule, name: etcd-probe-exporter }
+        fieldPaths: [spec.groups.*.rules.*.labels.namespace]

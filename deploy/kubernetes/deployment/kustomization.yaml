@@ -8,9 +8,12 @@ configMapGenerator:
   - name: etcd-probe-exporter
     files: [clusters.yml]
     options: { disableNameSuffixHash: true } # the exporter reloads changes automatically
-replacements: # insert the namespace into the ScrapeConfig's service discovery URL
+replacements:
+  # Inserts the namespace into the service discovery URL, and into the alert label that the operator requires for the AlertmanagerConfig.
   - source: { kind: Service, name: etcd-probe-exporter, fieldPath: metadata.namespace }
     targets:
       - select: { kind: ScrapeConfig, name: etcd }
         fieldPaths: [spec.httpSDConfigs.0.url]
         options: { delimiter: ".", index: 1 }
+      - select: { kind: PrometheusRule, name: etcd-probe-exporter }
+        fieldPaths: [spec.groups.*.rules.*.labels.namespace]

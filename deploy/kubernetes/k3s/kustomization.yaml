@@ -21,3 +21,7 @@ patches:
       - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/2/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/client.crt }
       - { op: replace, path: /spec/template/spec/volumes/3/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/client.key }
       - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/3/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/client.key }
+  - target: { kind: ScrapeConfig, name: etcd }
+    patch: |-
+      # A member's name is its Node's name and a random suffix (k3s, pkg/etcd/etcd.go: setName).
+      - { op: add, path: /spec/relabelings/1/regex, value: "(.+)-[0-9a-f]{8}" }

@@ -1,7 +1,9 @@
-# Prometheus Operator resources: scrape targets and alerting rules. If you do not use the operator, remove this component from the overlay.
+# Prometheus Operator resources: scrape targets, alerting rules and inhibition rules. If you do not use the operator, remove this component
+# from the overlay. The rules omit EtcdProbeWatchdog. To include it or to change other settings, replace prometheusrule.yaml with the output
+# of: etcd-probe-exporter rules --output DIR --set labels.namespace=kube-system
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources: [servicemonitor.yaml, scrapeconfig.yaml, prometheusrule.yaml]
+resources: [servicemonitor.yaml, scrapeconfig.yaml, prometheusrule.yaml, alertmanagerconfig.yaml]
 labels:
   # kube-prometheus-stack silently ignores resources that are not labeled with its Helm release name (see ruleSelectorNilUsesHelmValues
   # and the related chart values). `helm list -A` shows the release name.

@@ -9,4 +9,5 @@ spec:
   httpSDConfigs:
     # Prometheus may run in a different namespace. Each overlay replaces NAMESPACE with its own.
     - url: http://etcd-probe-exporter.NAMESPACE.svc:10379/sd/etcd
-  relabelings: [{ targetLabel: job, replacement: kv-members }]
+  # The CRD adds a missing action, and kubectl apply would then report a change every time.
+  relabelings: [{ action: replace, targetLabel: job, replacement: kv-members }]

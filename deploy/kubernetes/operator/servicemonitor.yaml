@@ -12,5 +12,8 @@ spec:
   endpoints:
     - port: metrics
       interval: 15s
-      # The job label defaults to the Service name, which would match the etcd mixin's job=~".*etcd.*" selector.
-      relabelings: [{ targetLabel: job, replacement: kv-probe }]
+      # The CRD adds a missing action, and kubectl apply would then report a change every time.
+      relabelings:
+        # The job label defaults to the Service name, which would match the etcd mixin's job=~".*etcd.*" selector.
+        - { action: replace, targetLabel: job, replacement: kv-probe }
+        - { action: replace, sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: node }

@@ -1,10 +1,7 @@
-{{- if ne .Values.etcd.distribution "kubeadm-sidecar" }}
+{{- if include "exporter.hasPods" . }}
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ include "exporter.fullname" . }}
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "exporter.labels" . | nindent 4 }}
+metadata: {{- include "exporter.metadata" (dict "root" .) | nindent 2 }}
 data: # the exporter reloads changes automatically
   clusters.yml: |
     {{- include "exporter.config" . | nindent 4 }}

@@ -1,18 +1,26 @@
+{{- if include "exporter.enabled" . }}
+{{- $values := .Values.service }}
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ include "exporter.fullname" . }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "exporter.labels" . | nindent 4 }}
-    {{- with .Values.service.labels }}{{ toYaml . | nindent 4 }}{{ end }}
-  {{- with .Values.service.annotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+metadata: {{- include "exporter.metadata" (dict "root" . "labels" $values.labels "annotations" $values.annotations) | nindent 2 }}
 spec:
-  {{- if eq .Values.etcd.distribution "kubeadm-sidecar" }}
-  selector: { component: etcd, tier: control-plane } # labels that kubeadm sets on the etcd pods
-  {{- else }}
-  selector: {{- include "exporter.selector" . | nindent 4 }}
+  {{- if ne (default "ClusterIP" $values.type) "ClusterIP" }}
+  type: {{ $values.type }}
   {{- end }}
-  ports: [{ name: metrics, port: 10379, targetPort: metrics }]
+  {{- with $values.ipFamilyPolicy }}
+  ipFamilyPolicy: {{ . }}
+  {{- end }}
+  {{- if include "exporter.hasPods" . }}
+  selector: {{- include "exporter.selector" . | nindent 4 }}
+  {{- else }}
+  selector: { component: etcd, tier: control-plane } # labels that kubeadm sets on the etcd pods
+  publishNotReadyAddresses: true # the pods are not ready while etcd is unhealthy
+  {{- end }}
+  ports:
+    - name: metrics
+      port: {{ include "exporter.servicePort" . }}
+      targetPort: metrics
+      {{- with $values.nodePort }}
+      nodePort: {{ int . }}
+      {{- end }}
+{{- end }}

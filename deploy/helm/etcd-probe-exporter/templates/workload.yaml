@@ -1,132 +1,175 @@
-{{- $onNodes := include "exporter.pki" . }}
-{{- $files := dict "etcd-ca" "server-ca.crt" "etcd-cert" "client.crt" "etcd-key" "client.key" }}
-{{- if eq .Values.etcd.distribution "kubeadm" }}
-{{- $files = dict "etcd-ca" "ca.crt" "etcd-cert" "healthcheck-client.crt" "etcd-key" "healthcheck-client.key" }}
+{{- if include "exporter.hasPods" . }}
+{{- $node := include "exporter.node" . | fromYaml }}
+{{- $name := include "exporter.fullname" . }}
+{{- $journal := default dict .Values.journal }}
+{{- $web := default dict .Values.web }}
+
+{{- /* Each item has a name, a mountPath, a volume source and optionally "writable". */}}
+{{- $volumes := list (dict "name" "config" "mountPath" "/config" "source" (dict "configMap" (dict "name" $name))) }}
+{{- if $node }}
+  {{- /* Single files, because the directory also contains the CA's private key. The node's paths make runbook commands work on the node. */}}
+  {{- range $role, $file := $node.files }}
+    {{- $path := print $node.directory "/" $file }}
+    {{- $volumes = append $volumes (dict "name" (print "etcd-" $role) "mountPath" $path "source" (dict "hostPath" (dict "path" $path "type" $node.fileType))) }}
+  {{- end }}
+  {{- range $index, $file := include "exporter.pkiFiles" . | splitList " " | compact }}
+    {{- $source := dict "hostPath" (dict "path" (print $node.directory "/" $file) "type" $node.fileType) }}
+    {{- $volumes = append $volumes (dict "name" (print "pki-" $index) "mountPath" (print "/pki/" $file) "source" $source) }}
+  {{- end }}
 {{- end }}
-{{- if ne .Values.etcd.distribution "kubeadm-sidecar" }}
+{{- $secrets := dict "tls" .Values.etcd.existingSecret "auth" (.Values.etcd.auth).existingSecret "web-tls" $web.tlsSecret }}
+{{- if include "exporter.webConfig" . }}{{ $_ := set $secrets "web-config" (print $name "-web-config") }}{{ end }}
+{{- range $volume, $secret := $secrets }}
+  {{- with $secret }}
+    {{- $volumes = append $volumes (dict "name" $volume "mountPath" (print "/" $volume) "source" (dict "secret" (dict "secretName" .))) }}
+  {{- end }}
+{{- end }}
+{{- if $journal.enabled }}
+  {{- $source := dict "persistentVolumeClaim" (dict "claimName" (default (print $name "-journal") $journal.existingClaim)) }}
+  {{- if $node }}
+    {{- $source = dict "hostPath" (dict "path" (default "/var/lib/etcd-probe-exporter" $journal.hostPath) "type" "DirectoryOrCreate") }}
+  {{- end }}
+  {{- $volumes = append $volumes (dict "name" "journal" "mountPath" "/journal" "source" $source "writable" true) }}
+{{- end }}
+{{- with (.Values.backups).volume }}{{ $volumes = append $volumes (dict "name" "backup" "mountPath" "/backup" "source" .) }}{{ end }}
+{{- with (.Values.disk).volume }}{{ $volumes = append $volumes (dict "name" "disk" "mountPath" "/disk" "source" . "writable" true) }}{{ end }}
+{{- range .Values.extraSecretMounts }}
+  {{- $volumes = append $volumes (dict "name" .name "mountPath" .mountPath "source" (dict "secret" (dict "secretName" .secretName))) }}
+{{- end }}
+
+{{- $podContext := deepCopy (default dict .Values.podSecurityContext) }}
+{{- $context := deepCopy (default dict .Values.securityContext) }}
+{{- $setsUser := and $context (or (hasKey $context "runAsUser") (hasKey $podContext "runAsUser") $context.runAsNonRoot $podContext.runAsNonRoot) }}
+{{- $writes := or $journal.enabled (.Values.disk).volume }}
+{{- if not $podContext }}
+  {{- $podContext = dict "seccompProfile" (dict "type" "RuntimeDefault") }}
+  {{- if not $node }}{{ $_ := set $podContext "runAsNonRoot" true }}{{ end }}
+{{- end }}
+{{- if not $context }}
+  {{- $context = dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
+{{- end }}
+{{- if and $node (not $setsUser) }}
+  {{- /* Only the owner can read the private key. */}}
+  {{- $_ := set $context "runAsUser" (int $node.user) }}
+  {{- if and $writes $node.user }}
+    {{- /* Only root can write to a host directory that the kubelet creates, and root needs this capability to read another user's key. */}}
+    {{- $_ := set $context "runAsUser" 0 }}
+    {{- $_ := set $context "capabilities" (merge dict (default dict $context.capabilities) (dict "add" (list "DAC_READ_SEARCH"))) }}
+  {{- end }}
+{{- end }}
+{{- if and $writes (not $node) (not (hasKey $podContext "fsGroup")) (not (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
+  {{- /* Makes the volumes writable for the image's user. OpenShift assigns a group itself. */}}
+  {{- $_ := set $podContext "fsGroup" 1654 }}
+{{- end }}
 apiVersion: apps/v1
-kind: {{ ternary "DaemonSet" "Deployment" (ne $onNodes "") }}
-metadata:
-  name: {{ include "exporter.fullname" . }}
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "exporter.labels" . | nindent 4 }}
+kind: {{ if $node }}DaemonSet{{ else }}Deployment{{ end }}
+metadata: {{- include "exporter.metadata" (dict "root" . "annotations" .Values.annotations) | nindent 2 }}
 spec:
-  {{- if not $onNodes }}
+  {{- if not $node }}
   replicas: {{ .Values.replicas }}
+  {{- end }}
+  {{- if not (kindIs "invalid" .Values.revisionHistoryLimit) }}
+  revisionHistoryLimit: {{ .Values.revisionHistoryLimit }}
+  {{- end }}
+  {{- if .Values.updateStrategy }}
+  {{ if $node }}updateStrategy{{ else }}strategy{{ end }}: {{- toYaml .Values.updateStrategy | nindent 4 }}
+  {{- else if and $journal.enabled (not $node) }}
+  # The old pod must release the volume first. Server-side apply cannot change an existing Deployment to Recreate.
+  strategy:
+    rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
   {{- end }}
   selector:
     matchLabels: {{- include "exporter.selector" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "exporter.selector" . | nindent 8 }}
-        {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
+      labels: {{- mergeOverwrite dict (default dict .Values.commonLabels) (default dict .Values.podLabels) (include "exporter.selector" . | fromYaml) | toYaml | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
       automountServiceAccountToken: false
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
+      {{- if or (.Values.serviceAccount).create (.Values.serviceAccount).name }}
+      serviceAccountName: {{ default $name .Values.serviceAccount.name | quote }}
       {{- end }}
-      {{- if $onNodes }}
+      {{- with default (.Values.global).imagePullSecrets .Values.imagePullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ if kindIs "map" . }}{{ quote .name }}{{ else }}{{ quote . }}{{ end }}
+        {{- end }}
+      {{- end }}
+      {{- if $node }}
       hostNetwork: true # etcd listens on the node's address
       dnsPolicy: ClusterFirstWithHostNet
       {{- end }}
-      securityContext:
-        {{- if .Values.podSecurityContext }}
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
-        {{- else }}
-        {{- if not $onNodes }}
-        runAsNonRoot: true
-        {{- end }}
-        seccompProfile: { type: RuntimeDefault }
-        {{- end }}
-      {{- if .Values.nodeSelector }}
-      nodeSelector: {{- toYaml .Values.nodeSelector | nindent 8 }}
-      {{- else if eq .Values.etcd.distribution "kubeadm" }}
-      nodeSelector: { node-role.kubernetes.io/control-plane: "" }
-      {{- else if $onNodes }}
-      nodeSelector: { node-role.kubernetes.io/etcd: "true" }
+      securityContext: {{- toYaml $podContext | nindent 8 }}
+      {{- with default $node.selector .Values.nodeSelector }}
+      nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
       tolerations:
         {{- if .Values.tolerations }}
         {{- toYaml .Values.tolerations | nindent 8 }}
-        {{- else if $onNodes }}
+        {{- else if $node }}
         - { operator: Exists }
         {{- else }}
         # Reschedule 30 seconds after a node failure instead of the default 5 minutes.
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         {{- end }}
-      {{- with .Values.affinity }}
-      affinity: {{- toYaml . | nindent 8 }}
+      {{- range $field, $value := pick .Values.AsMap "affinity" "topologySpreadConstraints" "dnsConfig" "hostAliases" "initContainers" }}
+      {{- with $value }}
+      {{ $field }}: {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with default (ternary "system-node-critical" "" (ne $onNodes "")) .Values.priorityClassName }}
-      priorityClassName: {{ . }}
+      {{- end }}
+      {{- with default (ternary "" "system-node-critical" (empty $node)) .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
       {{- end }}
       containers:
         - name: etcd-probe-exporter
           image: {{ include "exporter.image" . | quote }}
-          {{- if ne .Values.image.pullPolicy "IfNotPresent" }}
+          {{- if include "exporter.imageIsLocal" . }}
+          imagePullPolicy: Never # image.registry is not set, and this project does not own the name on Docker Hub
+          {{- else if ne .Values.image.pullPolicy "IfNotPresent" }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           {{- end }}
           args:
             - --config.file
             - /config/clusters.yml
-            {{- if $onNodes }}
+            {{- if $node }}
             - --endpoints=https://[$(HOST_IP)]:2379 # the brackets allow an IPv6 address
             {{- end }}
+            {{- if include "exporter.webConfig" . }}
+            - --web.config.file=/web-config/web.yml
+            {{- end }}
             {{- with .Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- if or $onNodes .Values.extraEnv }}
+          {{- if or $node .Values.extraEnv }}
           env:
-            {{- if $onNodes }}
+            {{- if $node }}
             - name: HOST_IP
               valueFrom: { fieldRef: { fieldPath: status.hostIP } }
             {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- end }}
+          {{- with .Values.extraEnvFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports: [{ name: metrics, containerPort: 10379 }]
-          livenessProbe: {{- toYaml .Values.livenessProbe | nindent 12 }}
-          readinessProbe: {{- toYaml .Values.readinessProbe | nindent 12 }}
+          {{- range $field, $probe := pick .Values.AsMap "livenessProbe" "readinessProbe" }}
+          {{- with $probe }}
+          {{ $field }}: {{- include "exporter.probe" (list $ .) | nindent 12 }}
+          {{- end }}
+          {{- end }}
           resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            {{- if .Values.securityContext }}
-            {{- toYaml .Values.securityContext | nindent 12 }}
-            {{- else }}
-            {{- if $onNodes }}
-            runAsUser: 0 # the private keys are readable only by root
-            {{- end }}
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
-            {{- end }}
+          securityContext: {{- toYaml $context | nindent 12 }}
           volumeMounts:
-            - { name: config, mountPath: /config, readOnly: true }
-            {{- if $onNodes }}
-            {{- range $name, $file := $files }}
-            - { name: {{ $name }}, mountPath: {{ $onNodes }}/{{ $file }}, readOnly: true }
+            {{- range $volumes }}
+            - { name: {{ quote .name }}, mountPath: {{ quote .mountPath }}{{ if not .writable }}, readOnly: true{{ end }} }
             {{- end }}
-            {{- else if .Values.etcd.existingSecret }}
-            - { name: tls, mountPath: /tls, readOnly: true }
-            {{- end }}
-            {{- range .Values.extraSecretMounts }}
-            - { name: {{ .name }}, mountPath: {{ .mountPath }}, readOnly: true }
-            {{- end }}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+        {{- with .Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
-        - name: config
-          configMap: { name: {{ include "exporter.fullname" . }} }
-        {{- if $onNodes }}
-        {{- range $name, $file := $files }}
-        - name: {{ $name }}
-          hostPath: { path: {{ $onNodes }}/{{ $file }}, type: File }
+        {{- range $volumes }}
+        - name: {{ quote .name }}
+          {{- toYaml .source | nindent 10 }}
         {{- end }}
-        {{- else if .Values.etcd.existingSecret }}
-        - name: tls
-          secret: { secretName: {{ .Values.etcd.existingSecret }} }
-        {{- end }}
-        {{- range .Values.extraSecretMounts }}
-        - name: {{ .name }}
-          secret: { secretName: {{ .secretName }} }
-        {{- end }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
 {{- end }}

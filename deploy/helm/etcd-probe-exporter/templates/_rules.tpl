@@ -1,0 +1,232 @@
+{{- /*
+Applies rule settings as "etcd-probe-exporter rules" does. files/settings.json and files/rules.json are generated from the exporter's own
+settings and rule templates, and a test compares the result with the output of the subcommand.
+*/}}
+
+{{- /* Copies nested values into a dict with dotted keys. Takes that dict, a key prefix and the values. */}}
+{{- define "exporter.flatten" -}}
+{{- $result := index . 0 }}
+{{- $prefix := index . 1 }}
+{{- range $key, $value := index . 2 }}
+  {{- if kindIs "map" $value }}
+    {{- include "exporter.flatten" (list $result (print $prefix $key ".") $value) }}
+  {{- else if not (kindIs "invalid" $value) }}
+    {{- $_ := set $result (print $prefix $key) (ternary $value (include "exporter.text" $value) (kindIs "slice" $value)) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Returns JSON with the text of every rule setting, the number of every numeric one, and the custom labels. */}}
+{{- define "exporter.ruleSettings" -}}
+{{- if not (hasKey . "exporterRuleSettings") }}
+  {{- $catalog := .Files.Get "files/settings.json" | fromJson }}
+  {{- $given := dict }}
+  {{- include "exporter.flatten" (list $given "" (default dict .Values.prometheusRule.settings)) }}
+  {{- $profile := default "default" $given.profile | toString }}
+  {{- if not (hasKey $catalog.profiles $profile) }}
+    {{- fail (printf "prometheusRule.settings.profile is %q, but must be one of %s" $profile (keys $catalog.profiles | sortAlpha | join ", ")) }}
+  {{- end }}
+  {{- $given = omit $given "profile" }}
+  {{- range $key, $text := $given }}
+    {{- include "exporter.checkRuleSetting" (list $catalog $key $text) }}
+  {{- end }}
+
+  {{- /* The chart's own choices, which explicit settings override. */}}
+  {{- $overrides := deepCopy (get $catalog.profiles $profile) }}
+  {{- $_ := set $overrides "EtcdProbeWatchdog.enabled" (toString (default false .Values.prometheusRule.watchdog)) }}
+  {{- range $alert, $disabled := .Values.prometheusRule.disabled }}
+    {{- $keys := list }}
+    {{- range $key, $setting := $catalog.rules }}
+      {{- if and (eq $setting.kind "switch") (hasPrefix (print $alert ".") $key) }}{{ $keys = append $keys $key }}{{ end }}
+    {{- end }}
+    {{- if not $keys }}{{ fail (printf "prometheusRule.disabled.%s: no alert has this name" $alert) }}{{ end }}
+    {{- range $keys }}{{ if $disabled }}{{ $_ := set $overrides . "false" }}{{ end }}{{ end }}
+  {{- end }}
+  {{- $interval := include "exporter.parse" (list "duration" $catalog.rules.scrape_interval.default) | float64 }}
+  {{- range list .Values.serviceMonitor .Values.scrapeConfig }}
+    {{- if .enabled }}{{ $interval = maxf $interval (include "exporter.parse" (list "duration" (toString .interval))) }}{{ end }}
+  {{- end }}
+  {{- $_ = set $overrides "scrape_interval" (include "exporter.duration" (minf $interval $catalog.rules.scrape_interval.max)) }}
+  {{- with include "exporter.ingressUrl" . }}
+    {{- if not $given.runbook_url }}{{ $_ := set $given "runbook_url" (print . "/runbooks/{name}") }}{{ end }}
+  {{- end }}
+  {{- /* The operator restricts an AlertmanagerConfig to alerts whose namespace label is the AlertmanagerConfig's namespace. */}}
+  {{- if and (include "exporter.hasInhibition" .) (not (has "namespace" (default "" $given.cluster_labels | nospace | splitList ","))) }}
+    {{- $namespace := default (include "exporter.namespace" .) (.Values.alertmanagerConfig).namespace }}
+    {{- $_ := set $overrides "labels.namespace" $namespace }}
+    {{- if ne (default $namespace (get $given "labels.namespace")) $namespace }}
+      {{- fail "prometheusRule.settings.labels.namespace must equal alertmanagerConfig.namespace, or the inhibition rules would match no alert" }}
+    {{- end }}
+  {{- end }}
+  {{- range $key, $text := $given }}{{ $_ := set $overrides $key $text }}{{ end }}
+
+  {{- $texts := dict }}
+  {{- $numbers := dict }}
+  {{- range $key, $setting := $catalog.rules }}
+    {{- $_ := set $texts $key (dig $key $setting.default $overrides) }}
+    {{- if has $setting.kind (list "duration" "edge" "share" "number") }}
+      {{- $_ := set $numbers $key (include "exporter.parse" (list $setting.kind (get $texts $key))) }}
+    {{- end }}
+  {{- end }}
+  {{- range $key, $setting := $catalog.rules }}
+    {{- if and $setting.scalesWith (not (hasKey $overrides $key)) }}
+      {{- $_ := set $numbers $key (include "exporter.text" (mulf (get $numbers $key) (get $numbers $setting.scalesWith))) }}
+    {{- end }}
+  {{- end }}
+  {{- range $key, $setting := $catalog.rules }}
+    {{- with $setting.below }}
+      {{- if ge (float64 (get $numbers $key)) (float64 (get $numbers .)) }}
+        {{- fail (printf "prometheusRule.settings.%s is %s, but must be less than %s (%s)" $key (get $texts $key) . (get $texts .)) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- $labels := dict }}
+  {{- range $key, $text := $overrides }}
+    {{- if and (hasPrefix "labels." $key) $text }}{{ $_ := set $labels (trimPrefix "labels." $key) $text }}{{ end }}
+  {{- end }}
+  {{- $_ = set . "exporterRuleSettings" (toJson (dict "texts" $texts "numbers" $numbers "labels" $labels)) }}
+{{- end }}
+{{- .exporterRuleSettings }}
+{{- end }}
+
+{{- /* Takes the contents of files/settings.json, a key and a text. */}}
+{{- define "exporter.checkRuleSetting" -}}
+{{- $catalog := index . 0 }}
+{{- $key := index . 1 }}
+{{- $text := index . 2 }}
+{{- $name := print "prometheusRule.settings." $key }}
+{{- $setting := get $catalog.rules $key }}
+{{- if kindIs "slice" $text }}
+  {{- fail (printf "%s must be a single value, not a list" $name) }}
+{{- else if hasPrefix "labels." $key }}
+  {{- if or (not (regexMatch "^labels\\.[a-zA-Z_]\\w*$" $key)) (has (trimPrefix "labels." $key) (append $catalog.reservedLabels "etcd_cluster")) }}
+    {{- fail (printf "%s: the label name is invalid or reserved by the rules" $name) }}
+  {{- end }}
+{{- else if not $setting }}
+  {{- fail (printf "%s is unknown. \"etcd-probe-exporter rules --help\" lists the settings" $name) }}
+{{- else if has $setting.kind (list "duration" "edge" "share" "number") }}
+  {{- include "exporter.checkNumber" (list $name $setting $text) }}
+{{- else }}
+  {{- $url := `https?://[^\s"'<>\\]` }}
+  {{- $matcher := `\s*[a-zA-Z_]\w*\s*(=~|!~|!=|=)\s*"([^"\\\n]|\\.)*"\s*` }}
+  {{- $label := `([a-z0-9.-]+/)?[a-zA-Z0-9]([\w.-]*[a-zA-Z0-9])?=[a-zA-Z]([\w.-]*[a-zA-Z0-9])?` }}
+  {{- $format := get (dict
+    "switch" (list "(?i)true|false" "true or false")
+    "severity" (list "(?i)critical|warning|info|none" "critical, warning, info or none")
+    "word" (list `[\w-]+` "a word of letters, digits, - and _")
+    "matchers" (list (printf `(%s(,%s)*(,\s+)?)?` $matcher $matcher) `PromQL label matchers, such as job="etcd",env!="test"`)
+    "cluster_labels" (list `([a-zA-Z_]\w*,\s*)*etcd_cluster(,\s*[a-zA-Z_]\w*)*` "a comma-separated list of labels that includes etcd_cluster")
+    "object_labels" (list (printf "(%s(,%s)*)?" $label $label) "Kubernetes labels, such as release=prometheus,team=infra")
+    "url" (list (printf "(%s+)?" $url) "an http:// or https:// URL without spaces or quotes")
+    "runbook_url" (list (printf `(%s*\{name\}[^\s"'<>\\]*)?` $url) "an http:// or https:// URL that contains {name}")) $setting.kind }}
+  {{- if not (regexMatch (printf "^(%s)$" (first $format)) $text) }}
+    {{- fail (printf "%s is %q, but must be %s" $name $text (last $format)) }}
+  {{- end }}
+  {{- if eq $setting.kind "cluster_labels" }}
+    {{- range nospace $text | splitList "," }}
+      {{- if has . $catalog.reservedLabels }}{{ fail (printf "%s: %s is reserved by the rules and cannot identify a cluster" $name .) }}{{ end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The URL of the first Ingress host, or nothing. */}}
+{{- define "exporter.ingressUrl" -}}
+{{- if (.Values.ingress).enabled }}
+{{- range .Values.ingress.hosts | default list | first | list | compact }}
+{{- if not (hasPrefix "*" .) }}{{ ternary "http" "https" (empty $.Values.ingress.tls) }}://{{ . }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Takes the texts of the settings, an expression or annotation, and whether its queries are inside template strings. */}}
+{{- define "exporter.addMatchers" -}}
+{{- $texts := index . 0 }}
+{{- $text := index . 1 }}
+{{- $escape := index . 2 }}
+{{- range $key := list "probe_selector" "etcd_selector" }}
+  {{- $placeholder := printf "${%s}" $key }}
+  {{- with get $texts $key | trim | trimSuffix "," }}
+    {{- $text = replace $placeholder (ternary (replace `\` `\\` . | replace `"` `\"`) . $escape) $text }}
+  {{- else }}
+    {{- $text = replace (printf "{%s}" $placeholder) "" $text | replace (print $placeholder ",") "" }}
+  {{- end }}
+{{- end }}
+{{- $text }}
+{{- end }}
+
+{{- /* Returns the rule groups as YAML. */}}
+{{- define "exporter.ruleGroups" -}}
+{{- $settings := include "exporter.ruleSettings" . | fromJson }}
+{{- $texts := $settings.texts }}
+{{- $numbers := $settings.numbers }}
+{{- $catalog := (.Files.Get "files/settings.json" | fromJson).rules }}
+{{- $clusterLabels := nospace $texts.cluster_labels | replace "," ", " }}
+{{- /* A range covers at least four scrapes, and a nonzero "for" duration spans more than one. */}}
+{{- $minRange := mulf $numbers.scrape_interval 4 }}
+{{- $minFor := divf $minRange 3 }}
+{{- $groups := (.Files.Get "files/rules.json" | fromJson).groups }}
+{{- range $group := $groups }}
+  {{- $rules := list }}
+  {{- range $rule := $group.rules }}
+    {{- if or (not $rule.alert) (eq (lower (get $texts (toString $rule.enabled))) "true") }}
+      {{- $expr := $rule.expr }}
+      {{- range regexFindAll `\$\{[\w.]+\}` $expr -1 }}
+        {{- $key := trimAll "${}" . }}
+        {{- if hasKey $numbers $key }}{{ $expr = replace . (get $numbers $key) $expr }}{{ end }}
+      {{- end }}
+      {{- range regexFindAll `\[[0-9]+[smhd]\]` $expr -1 | uniq }}
+        {{- if lt (include "exporter.parse" (list "duration" (trimAll "[]" .)) | float64) $minRange }}
+          {{- $expr = replace . (printf "[%s]" (include "exporter.duration" $minRange)) $expr }}
+        {{- end }}
+      {{- end }}
+      {{- range regexFindAll `\([^()]*\$\{cluster_labels\}[^()]*\)` $expr -1 | uniq }}
+        {{- $expr = replace . (trimAll "()" . | replace "${cluster_labels}" $clusterLabels | splitList ", " | uniq | join ", " | printf "(%s)") $expr }}
+      {{- end }}
+      {{- $_ := set $rule "expr" (include "exporter.addMatchers" (list $texts $expr false)) }}
+
+      {{- if $rule.alert }}
+        {{- $for := 0.0 }}
+        {{- with $rule.for }}
+          {{- $for = get $numbers . | float64 }}
+          {{- if gt $for 0.0 }}{{ $for = maxf $for $minFor }}{{ end }}
+          {{- $_ := set $rule "for" (include "exporter.duration" $for) }}
+        {{- end }}
+        {{- if $rule.keep_firing_for }}
+          {{- $_ := set $rule "keep_firing_for" (include "exporter.duration" $numbers.keep_firing_for) }}
+          {{- if eq $rule.keep_firing_for "0s" }}{{ $_ := unset $rule "keep_firing_for" }}{{ end }}
+        {{- end }}
+        {{- $_ := set $rule.labels "severity" (get $texts (print "severity." (lower (get $texts $rule.labels.severity)))) }}
+        {{- $_ := merge $rule.labels $settings.labels }}
+
+        {{- range $name, $text := $rule.annotations }}
+          {{- range regexFindAll `\$\{[\w.]+\}` $text -1 }}
+            {{- $key := trimAll "${}" . }}
+            {{- if eq $key "for" }}
+              {{- $text = replace . (include "exporter.durationInWords" $for) $text }}
+            {{- else if hasPrefix "range_" $key }}
+              {{- $range := include "exporter.parse" (list "duration" (trimPrefix "range_" $key)) }}
+              {{- $text = replace . (include "exporter.durationInWords" (maxf $range $minRange)) $text }}
+            {{- else if hasKey $numbers $key }}
+              {{- $value := get $numbers $key }}
+              {{- $kind := (get $catalog $key).kind }}
+              {{- if eq $kind "share" }}
+                {{- $value = print (include "exporter.text" (round (mulf $value 100) 3)) "%" }}
+              {{- else if ne $kind "number" }}
+                {{- $value = include "exporter.durationInWords" $value }}
+              {{- end }}
+              {{- $text = replace . $value $text }}
+            {{- end }}
+          {{- end }}
+          {{- $_ := set $rule.annotations $name (include "exporter.addMatchers" (list $texts $text true)) }}
+        {{- end }}
+        {{- with $texts.runbook_url }}{{ $_ := set $rule.annotations "runbook_url" (replace "{name}" $rule.alert .) }}{{ end }}
+        {{- with $texts.dashboard_url }}{{ $_ := set $rule.annotations "dashboard_url" (print (regexReplaceAll "/+$" . "") $rule.dashboard) }}{{ end }}
+      {{- end }}
+      {{- $rules = append $rules (omit $rule "enabled" "dashboard") }}
+    {{- end }}
+  {{- end }}
+  {{- $_ := set $group "rules" $rules }}
+{{- end }}
+{{- toYaml $groups }}
+{{- end }}

@@ -1,0 +1,6 @@
+{{- if include "exporter.enabled" . }}
+{{- range .Values.extraManifests }}
+---
+{{ tpl (ternary . (toYaml .) (kindIs "string" .)) $ }}
+{{- end }}
+{{- end }}
