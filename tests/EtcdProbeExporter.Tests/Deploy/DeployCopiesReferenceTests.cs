@@ -3,8 +3,8 @@ using EtcdProbeExporter.Alerting;
 namespace EtcdProbeExporter.Tests.Deploy;
 
 /// <summary>
-/// Checks the copies of the rules and dashboards under deploy/. The copies exist because kustomize and Helm cannot read files outside their
-/// own directories. Set UPDATE_REFERENCE=1 to regenerate them.
+/// Checks the copies of the dashboards under deploy/. The copies exist because kustomize and Helm cannot read files outside their own
+/// directories. Set UPDATE_REFERENCE=1 to regenerate them.
 /// </summary>
 public sealed class DeployCopiesReferenceTests
 {
@@ -21,11 +21,8 @@ public sealed class DeployCopiesReferenceTests
     }
 
     [Fact]
-    public void Chart_rules_and_dashboards_match_the_embedded_files()
-    {
+    public void Chart_dashboards_match_the_embedded_dashboards() =>
         AssertCopiesMatch("deploy/helm/etcd-probe-exporter/files/dashboards", "dashboards/", "*.json");
-        AssertCopiesMatch("deploy/helm/etcd-probe-exporter/files", "prometheusrule.yaml", "*.yaml");
-    }
 
     private static IEnumerable<(string Path, string Content)> GetShippedFiles(string prefix) =>
         Shipped.Where(file => file.Path.StartsWith(prefix, StringComparison.Ordinal));

@@ -29,13 +29,28 @@ internal static class Helm
         return code == 0 ? Yaml.ParseDocuments(output) : throw new InvalidOperationException($"{string.Join(' ', values)}: {errors}");
     }
 
-    public static (int ExitCode, string Output, string Errors) Run(params string[] arguments)
+    /// <summary>Returns the objects that an installation in the monitoring namespace creates from the text of a values file.</summary>
+    public static IReadOnlyList<JsonNode> TemplateValues(string values, params string[] arguments)
+    {
+        var (code, output, errors) = Render(values, arguments);
+        return code == 0 ? Yaml.ParseDocuments(output) : throw new InvalidOperationException($"{values}: {errors}");
+    }
+
+    public static (int ExitCode, string Output, string Errors) Render(string values, params string[] arguments) =>
+        RunWithInput(values, ["template", "etcd-probe-exporter", ChartDirectory, "--namespace=monitoring", "--values=-", .. arguments]);
+
+    public static (int ExitCode, string Output, string Errors) Run(params string[] arguments) => RunWithInput("", arguments);
+
+    private static (int ExitCode, string Output, string Errors) RunWithInput(string input, string[] arguments)
     {
         using var process = Process.Start(new ProcessStartInfo(Binary ?? throw new InvalidOperationException(SkipReason), arguments)
         {
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         })!;
+        process.StandardInput.Write(input);
+        process.StandardInput.Close();
         var errors = process.StandardError.ReadToEndAsync();
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();

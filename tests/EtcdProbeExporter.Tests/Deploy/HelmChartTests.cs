@@ -30,7 +30,8 @@ public sealed class HelmChartTests
         OverlayValues.Keys.Should().BeEquivalentTo(Overlay.Names);
         foreach (var (name, (namespaceName, values)) in OverlayValues)
         {
-            var chart = Helm.Template(namespaceName, values).Select(Normalize).ToDictionary(GetIdentity);
+            var chart = Helm.Template(namespaceName, [.. values, "image.registry=registry.example.com"]).Select(Normalize)
+                .ToDictionary(GetIdentity);
             var kustomization = Overlay.Get(name).Objects.Select(Normalize).ToDictionary(GetIdentity);
 
             chart.Keys.Should().BeEquivalentTo(kustomization.Keys, name);
@@ -55,8 +56,30 @@ public sealed class HelmChartTests
                 "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchFields[0].key=a",
                 "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchFields[0].operator=Exists",
                 "service.annotations.a=b", "imagePullSecrets[0].name=registry", "image.pullPolicy=Always", "dashboards.annotations.a=b",
+                "image.registry=registry.example.com",
                 "serviceMonitor.additionalLabels.a=b", "scrapeConfig.additionalLabels.a=b", "prometheusRule.additionalLabels.a=b",
             ]).SelectMany(ManifestSchema.Validate).Should().BeEmpty());
+
+    [HelmFact]
+    public void All_optional_resources_have_the_common_labels_and_the_right_namespace()
+    {
+        var objects = Helm.TemplateValues(
+            File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/all-values.yaml")),
+            "--set=namespaceOverride=probes,extraManifests=null");
+        var monitoring = objects.Where(o => $"{o["apiVersion"]}".StartsWith("monitoring.", StringComparison.Ordinal)
+            || o["metadata"]!["labels"]!["grafana_dashboard"] is not null).ToList();
+
+        objects.SelectMany(ManifestSchema.Validate).Should().BeEmpty();
+        objects.Select(o => $"{o["metadata"]!["labels"]!["team"]}").Should().AllBe("platform");
+        monitoring.Select(o => $"{o["metadata"]!["namespace"]}").Should().HaveCount(7).And.AllBe("default");
+        objects.Except(monitoring).Select(o => $"{o["metadata"]!["namespace"]}").Should().HaveCount(9).And.AllBe("probes");
+        $"{objects.Get("ServiceMonitor")["spec"]!["namespaceSelector"]!["matchNames"]![0]}".Should().Be("probes");
+        $"{objects.Get("ScrapeConfig")["spec"]!["httpSDConfigs"]![0]!["url"]}".Should().EndWith(".probes.svc:443/sd/etcd");
+    }
+
+    [HelmFact]
+    public void Disabled_chart_renders_nothing() => Helm.Render("enabled: false").Should()
+        .Match<(int ExitCode, string Output, string)>(result => result.ExitCode == 0 && string.IsNullOrWhiteSpace(result.Output));
 
     [HelmFact]
     public void Release_image_and_name_overrides_apply_to_all_objects()
@@ -125,7 +148,7 @@ public sealed class HelmChartTests
         var values = Yaml.ParseDocuments(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.yaml"))).Single().AsObject();
         var schema = JsonNode.Parse(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.schema.json")))!["properties"]!.AsObject();
 
-        schema.Select(p => p.Key).Should().BeEquivalentTo(values.Select(v => v.Key).Append("global")); // Helm adds "global".
+        schema.Select(p => p.Key).Should().BeEquivalentTo(values.Select(v => v.Key));
     }
 
     [Fact]

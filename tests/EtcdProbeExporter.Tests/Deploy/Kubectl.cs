@@ -7,8 +7,8 @@ namespace EtcdProbeExporter.Tests.Deploy;
 /// <summary>Renders the files in deploy/kubernetes with the real kubectl binary. No cluster is needed.</summary>
 internal static class Kubectl
 {
-    /// <summary>The first minor version whose built-in kustomize (4.2) supports replacements.</summary>
-    private const int MinMinorVersion = 22;
+    /// <summary>The oldest tested minor version. Its built-in kustomize (4.5) supports wildcards in replacements.</summary>
+    private const int MinMinorVersion = 24;
 
     private static readonly Lazy<string?> CachedSkipReason = new(FindSkipReason);
 

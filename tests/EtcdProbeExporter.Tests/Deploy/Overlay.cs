@@ -32,18 +32,31 @@ internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IRe
             : [.. objects.Select(o => o["spec"]?["template"]).OfType<JsonNode>()]);
     }
 
-    public JsonNode GetObject(string kind) => Objects.Single(o => $"{o["kind"]}" == kind);
+    public JsonNode GetObject(string kind) => Objects.Get(kind);
 
     /// <summary>Returns whether the selector is not empty and all of its key-value pairs are in the labels.</summary>
     public static bool Selects(JsonNode? selector, JsonNode? labels) =>
         selector is JsonObject { Count: > 0 } required && required.All(pair => $"{labels?[pair.Key]}" == $"{pair.Value}");
 }
 
-/// <summary>Helpers for reading pod manifests.</summary>
+/// <summary>Helpers for reading manifests.</summary>
 internal static class PodExtensions
 {
     public static JsonNode ExporterContainer(this JsonNode pod) =>
         pod["spec"]!["containers"]!.AsArray().Single(c => $"{c!["name"]}" == "etcd-probe-exporter")!;
+
+    /// <summary>Returns the host path and the container path of each hostPath mount of the exporter.</summary>
+    public static IEnumerable<(string Host, string Container)> GetHostMounts(this JsonNode pod) =>
+        from mount in pod.ExporterContainer()["volumeMounts"].Items()
+        join volume in pod["spec"]!["volumes"].Items() on $"{mount["name"]}" equals $"{volume["name"]}"
+        where volume["hostPath"] is not null
+        select (Path.Join($"{volume["hostPath"]!["path"]}", $"{mount["subPath"]}"), $"{mount["mountPath"]}");
+
+    public static JsonNode Get(this IEnumerable<JsonNode> objects, string kind) => objects.Single(o => $"{o["kind"]}" == kind);
+
+    public static IEnumerable<JsonNode> GetAlerts(this IEnumerable<JsonNode> objects) =>
+        objects.Get("PrometheusRule")["spec"]!["groups"].Items().SelectMany(group => group["rules"].Items())
+            .Where(rule => rule["alert"] is not null);
 
     public static IEnumerable<JsonNode> Items(this JsonNode? list) => list?.AsArray().OfType<JsonNode>() ?? [];
 }

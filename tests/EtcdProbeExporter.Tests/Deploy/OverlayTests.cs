@@ -71,7 +71,7 @@ public sealed class OverlayTests
             }
 
             Change("operator", "release: kube-prometheus-stack", "release: watch");
-            Change("common", "newName: etcd-probe-exporter", "newName: registry.example.com/probe");
+            Change("common", "newName: registry.example.com/etcd-probe-exporter", "newName: registry.example.com/probe");
             Change("deployment", "namespace: monitoring", "namespace: observability");
 
             var overlays = Overlay.Names.Select(name => Overlay.Render(directory, name)).ToList();
@@ -82,6 +82,7 @@ public sealed class OverlayTests
                 .OnlyContain(
                     pod => $"{pod.ExporterContainer()["image"]}".StartsWith("registry.example.com/probe:", StringComparison.Ordinal));
             overlays[^1].Objects.Should().OnlyContain(o => $"{o["metadata"]!["namespace"]}" == "observability");
+            overlays[^1].Objects.GetAlerts().Select(rule => $"{rule["labels"]!["namespace"]}").Should().AllBe("observability");
             GetDiscoveryUrl(overlays[^1]).Should().Be("http://etcd-probe-exporter.observability.svc:10379/sd/etcd");
         }
         finally

@@ -27,14 +27,26 @@ public sealed class PodTests
     public void K3s_and_RKE2_overlays_fetch_etcd_metrics_from_a_separate_port() => new[] { "k3s", "rke2" }.Select(Load).Should().AllSatisfy(
         cluster => MetricsUrlTemplate.Resolve(cluster, cluster.Endpoints.Single()).ToString().Should().Be("http://[fd00::1]:2381/metrics"));
 
+    /// <summary>
+    /// The directory also contains the CA's private key. Runbook commands run on the node, so the paths must be the same.
+    /// </summary>
     [KubectlFact]
-    public void Overlays_mount_the_certificate_directory_of_their_distribution() =>
-        Overlay.All.Select(GetHostPaths).Should().SatisfyRespectively(
-            sidecar => sidecar.Should().Contain("/etc/kubernetes/pki/etcd"),
-            daemonset => daemonset.Should().Contain("/etc/kubernetes/pki/etcd"),
-            k3s => k3s.Should().Contain("/var/lib/rancher/k3s/server/tls/etcd"),
-            rke2 => rke2.Should().Contain("/var/lib/rancher/rke2/server/tls/etcd"),
-            deployment => deployment.Should().BeEmpty());
+    public void Overlays_mount_only_the_CA_certificate_and_the_client_key_pair_at_the_paths_of_the_node()
+    {
+        string[] kubeadm = ["ca.crt", "healthcheck-client.crt", "healthcheck-client.key"];
+        string[] rancher = ["server-ca.crt", "client.crt", "client.key"];
+
+        Overlay.All.Select(overlay => overlay.Pods.Single().GetHostMounts().Where(mount => mount.Container is not ("/config" or "/disk")))
+            .Should().SatisfyRespectively(
+                sidecar => sidecar.Should().Equal(Mounts("/etc/kubernetes/pki/etcd", kubeadm)),
+                daemonset => daemonset.Should().Equal(Mounts("/etc/kubernetes/pki/etcd", kubeadm)),
+                k3s => k3s.Should().Equal(Mounts("/var/lib/rancher/k3s/server/tls/etcd", rancher)),
+                rke2 => rke2.Should().Equal(Mounts("/var/lib/rancher/rke2/server/tls/etcd", rancher)),
+                deployment => deployment.Should().BeEmpty());
+
+        static IEnumerable<(string, string)> Mounts(string directory, string[] files) =>
+            files.Select(file => ($"{directory}/{file}", $"{directory}/{file}"));
+    }
 
     [KubectlFact]
     public void Exporter_runs_with_least_privilege_in_every_overlay() => Overlay.All.Should().AllSatisfy(overlay =>
@@ -76,9 +88,6 @@ public sealed class PodTests
         Overlay.All.Select(o => o.Pods.Single().ExporterContainer()["resources"]!["limits"]!).Should()
         .OnlyContain(limits => limits["cpu"] == null && limits["memory"] != null);
 
-    private static IEnumerable<string> GetHostPaths(Overlay overlay) =>
-        overlay.Pods.Single()["spec"]!["volumes"].Items().Select(v => v["hostPath"]).OfType<JsonNode>().Select(path => $"{path["path"]}");
-
     private static ClusterConfiguration Load(string name)
     {
         var overlay = Overlay.Get(name);
@@ -94,7 +103,7 @@ public sealed class PodTests
             ? File.ReadAllText(Path.Combine(Overlay.RootDirectory, name, "clusters.yml"))
             : $"{overlay.Objects.Select(o => o["data"]?["clusters.yml"]).OfType<JsonNode>().Single()}";
         var files = Regex.Matches(yaml, @"_file: ([^\s,}]+)").Select(m => m.Groups[1].Value).ToList();
-        files.Should().HaveCount(3).And.OnlyContain(file => mounts.Any(m => file.StartsWith(m, StringComparison.Ordinal)), name);
+        files.Should().HaveCount(3).And.OnlyContain(file => mounts.Any(m => $"{file}/".StartsWith(m, StringComparison.Ordinal)), name);
         Flags flags = [];
         foreach (var flag in arguments[2..])
         {

@@ -24,6 +24,11 @@ public sealed class SidecarTests
         Overlay.Get(Overlay.Sidecar).Pods.Single()["spec"]!["volumes"].Items()
             .Should().OnlyContain(v => $"{v["hostPath"]!["type"]}" == "DirectoryOrCreate");
 
+    /// <summary>A pod is not ready while its etcd container is unhealthy, which is when the exporter is needed most.</summary>
+    [KubectlFact]
+    public void Service_includes_pods_that_are_not_ready() =>
+        $"{Overlay.Get(Overlay.Sidecar).GetObject("Service")["spec"]!["publishNotReadyAddresses"]}".Should().Be("true");
+
     /// <summary>kubeadm ignores files with other names (cmd/kubeadm/app/util/patches).</summary>
     [Fact]
     public void Patch_file_name_follows_the_kubeadm_convention() =>

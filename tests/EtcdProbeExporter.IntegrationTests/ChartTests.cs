@@ -1,0 +1,160 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests;
+
+namespace EtcdProbeExporter.IntegrationTests;
+
+/// <summary>
+/// Installs the chart and the kustomizations on a real API server with Pod Security admission. Pods are created but never run.
+/// </summary>
+[Trait("NeedsEtcd", "no")] // One etcd release is enough.
+public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluster>
+{
+    private const string Registry = "--set=image.registry=registry.example.com";
+    private const string NoMonitoring = "--set=prometheusRule.enabled=false,dashboards.enabled=false";
+
+    private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
+
+    /// <summary>With --reuse-values, Helm renders the new templates with the old chart's defaults.</summary>
+    [ReleasedChartFact]
+    public async Task DaemonSet_upgrades_from_the_released_chart_rolls_back_and_uninstalls()
+    {
+        const string Release = "etcd-monitoring-for-the-production-cluster"; // The released chart cuts this name at 40 characters.
+        await cluster.CreateNamespaceAsync("nodes", "privileged");
+        await InstallReleasedChartAsync(Release, "nodes", "--set=etcd.distribution=kubeadm,etcd.probe.interval=10s");
+        await cluster.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
+        var before = await GetIdentitiesAsync("nodes");
+
+        await HelmAsync("nodes", "upgrade", Release, Chart, "--reuse-values");
+
+        await cluster.WaitForPodAsync("nodes", "\"mountPath\":\"/etc/kubernetes/pki/etcd/healthcheck-client.key\"");
+        (await GetIdentitiesAsync("nodes")).Should().Contain(before, "no object may be renamed or recreated").And
+            .ContainSingle(identity => identity.StartsWith("alertmanagerconfigs/", StringComparison.Ordinal));
+
+        await HelmAsync("nodes", "rollback", Release);
+
+        await cluster.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
+        (await GetIdentitiesAsync("nodes")).Should().BeEquivalentTo(before);
+
+        await HelmAsync("nodes", "install", Release + "-2", Chart, "--set=etcd.distribution=talos", NoMonitoring);
+        await cluster.WaitForPodAsync("nodes", "/system/secrets/etcd/admin.key");
+        await UninstallAsync("nodes", Release, Release + "-2");
+    }
+
+    [ReleasedChartFact]
+    public async Task Deployment_upgrades_from_the_released_chart_to_all_optional_values_at_the_restricted_level()
+    {
+        await cluster.CreateNamespaceAsync("restricted", "restricted");
+        await InstallReleasedChartAsync("probe", "restricted", "--set=etcd.endpoints=https://10.90.4.97:2379", NoMonitoring);
+        await cluster.WaitForPodAsync("restricted", "etcd-probe-exporter");
+
+        await HelmAsync(
+            "restricted", "upgrade", "probe", Chart,
+            "--values=" + Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/all-values.yaml"));
+
+        await cluster.WaitForPodAsync("restricted", "probe-etcd-probe-exporter-journal");
+        await HelmAsync("restricted", "rollback", "probe");
+        await UninstallAsync("restricted", "probe");
+    }
+
+    [KubernetesFact]
+    public async Task Release_names_that_are_not_valid_Service_names_can_be_installed()
+    {
+        string[] releases = ["1st", "etcd.prod", "123"];
+        await cluster.CreateNamespaceAsync("names", "restricted");
+
+        await Task.WhenAll(releases.Select(
+            release => HelmAsync("names", "install", release, Chart, Registry, NoMonitoring, "--set=etcd.endpoints=a:2379")));
+
+        await cluster.WaitForAsync("/api/v1/namespaces/names/pods", pods => pods.Count == releases.Length, "every release has a pod");
+    }
+
+    /// <summary>This also proves that Pod Security admission is active in the other tests.</summary>
+    [KubernetesFact]
+    public async Task Label_from_the_installation_notes_lets_the_DaemonSet_create_pods()
+    {
+        await cluster.CreateNamespaceAsync("baseline", "baseline");
+
+        var notes = await HelmAsync("baseline", "install", "probe", Chart, Registry, NoMonitoring, "--set=etcd.distribution=k3s");
+
+        await cluster.WaitForAsync(
+            "/api/v1/namespaces/baseline/events",
+            events => events.Exists(e => $"{e["message"]}".Contains("violates PodSecurity", StringComparison.Ordinal)),
+            "admission rejects the pod");
+        var command = notes.Split('\n').Single(line => line.Contains("kubectl label", StringComparison.Ordinal));
+        await cluster.Server.KubectlAsync(command.Trim().Split(' ')[1..]);
+        await cluster.WaitForPodAsync("baseline", "/var/lib/rancher/k3s/server/tls/etcd/client.key");
+    }
+
+    [KubernetesFact]
+    public async Task Every_kustomization_creates_its_pods_and_is_unchanged_when_applied_again()
+    {
+        await cluster.CreateNamespaceAsync("monitoring", "restricted");
+        foreach (var (name, namespaceName, podText) in new[]
+        {
+            ("deployment", "monitoring", "etcd-client"), ("daemonset", "kube-system", "/etc/kubernetes/pki"),
+            ("k3s", "kube-system", "/k3s/"),
+            ("rke2", "kube-system", "/rke2/"), ("sidecar", "kube-system", null),
+        })
+        {
+            string[] apply = ["apply", "--kustomize", Path.Combine(Repository.Root, "deploy/kubernetes", name)];
+            await cluster.Server.KubectlAsync(apply);
+
+            var second = await cluster.Server.KubectlAsync(apply);
+
+            second.Split('\n', StringSplitOptions.RemoveEmptyEntries).Should().NotBeEmpty().And
+                .AllSatisfy(line => line.Should().EndWith(" unchanged", name));
+            if (podText is not null)
+            {
+                await cluster.WaitForPodAsync(namespaceName, podText);
+            }
+        }
+    }
+
+    private Task<string> HelmAsync(string namespaceName, params string[] arguments) =>
+        cluster.Server.HelmAsync([.. arguments, "--namespace", namespaceName]);
+
+    private async Task InstallReleasedChartAsync(string release, string namespaceName, params string[] values)
+    {
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-chart-");
+        try
+        {
+            var archive = Path.Combine(directory.FullName, "chart.tgz");
+            await RunningProcess.RunAsync(
+                "git", ["-C", Repository.Root, "archive", "--prefix=chart/", "--output", archive, ReleasedChartFactAttribute.Tree]);
+            await HelmAsync(namespaceName, ["install", release, archive, Registry, .. values]);
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
+
+    private async Task UninstallAsync(string namespaceName, params string[] releases)
+    {
+        await HelmAsync(namespaceName, ["uninstall", .. releases]);
+
+        (await GetIdentitiesAsync(namespaceName)).Should().BeEmpty();
+        await cluster.WaitForAsync($"/api/v1/namespaces/{namespaceName}/pods", pods => pods.Count == 0, "the pods are deleted");
+    }
+
+    /// <summary>Returns the type, name and UID of the objects that Helm created.</summary>
+    private async Task<List<string>> GetIdentitiesAsync(string namespaceName)
+    {
+        var identities = new List<string>();
+        foreach (var (api, types) in new[]
+        {
+            ("api/v1", "services configmaps"), ("apis/apps/v1", "daemonsets deployments"),
+            ("apis/monitoring.coreos.com/v1", "prometheusrules servicemonitors"),
+            ("apis/monitoring.coreos.com/v1alpha1", "scrapeconfigs alertmanagerconfigs"),
+        })
+        {
+            foreach (var type in types.Split(' '))
+            {
+                var objects = await cluster.ListAsync($"/{api}/namespaces/{namespaceName}/{type}?labelSelector=helm.sh/chart");
+                identities.AddRange(objects.Select(o => $"{type}/{o["metadata"]!["name"]}/{o["metadata"]!["uid"]}"));
+            }
+        }
+
+        return identities;
+    }
+}
