@@ -32,6 +32,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd-probe-exporter is down.
             description: >-
@@ -53,6 +54,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd-probe-exporter has stopped probing an endpoint.
             description: >-
@@ -73,6 +75,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd-probe-exporter is reporting internal errors.
             description: >-
@@ -93,6 +96,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd-probe-exporter failed to reload its configuration.
             description: >-
@@ -114,6 +118,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Disk probe reports a slow etcd disk.
             description: >-
@@ -142,6 +147,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd disk is almost full.
             description: >-
@@ -169,6 +175,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd disk is running out of space.
             description: >-
@@ -189,6 +196,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Classic histogram buckets are missing for etcd-probe-exporter.
             description: >-
@@ -199,24 +207,6 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
               runbook EtcdProbeBucketsMissing{{ end }}
-            dashboard_url: >-
-              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
-        - alert: EtcdProbeWatchdog
-          expr: |-
-            vector(1)
-          keep_firing_for: 2m
-          labels:
-            severity: none
-          annotations:
-            summary: Alerting pipeline is working.
-            description: >-
-              This alert always fires to show that Prometheus and Alertmanager are working. Do now: Route it to a dead man's switch
-              that pages when it stops arriving.
-            runbook_url: >-
-              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-              }}http://{{ .Labels.instance }}/runbooks/EtcdProbeWatchdog{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
-              runbook EtcdProbeWatchdog{{ end }}
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -242,6 +232,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster writes are failing on all endpoints.
             description: >-
@@ -268,6 +259,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster linearizable reads are failing on all endpoints.
             description: >-
@@ -295,6 +287,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster has lost quorum.
             description: >-
@@ -317,6 +310,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster has no leader.
             description: >-
@@ -339,6 +333,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd cluster cannot tolerate another member failure.
             description: >-
@@ -359,6 +354,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster has a confirmed split brain.
             description: >-
@@ -380,6 +376,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd cluster may have a split brain.
             description: >-
@@ -398,6 +395,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster violated a consistency guarantee.
             description: >-
@@ -418,6 +416,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd cluster has frequent leader changes.
             description: >-
@@ -437,6 +436,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd members are at different raft terms.
             description: >-
@@ -457,6 +457,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Probed endpoints do not match the etcd member list.
             description: >-
@@ -477,6 +478,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd members are running different versions.
             description: >-
@@ -582,6 +584,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
             description: >-
@@ -633,6 +636,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: Writes through an etcd endpoint are stalled.
             description: >-
@@ -674,6 +678,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd member disk is stalled.
             description: >-
@@ -698,6 +703,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: Linearizable reads through an etcd endpoint are stalled.
             description: >-
@@ -722,6 +728,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: Watches through an etcd endpoint are not delivering events.
             description: >-
@@ -747,6 +754,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: Lease renewals through an etcd endpoint are failing.
             description: >-
@@ -771,6 +779,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd lease expired early or failed to expire.
             description: >-
@@ -795,6 +804,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Large packets to or from an etcd endpoint are being dropped.
             description: >-
@@ -816,6 +826,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Large range reads are delaying watches on an etcd endpoint.
             description: >-
@@ -837,6 +848,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd endpoint is unavailable.
             description: >-
@@ -864,6 +876,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Writes through an etcd endpoint are slow.
             description: >-
@@ -895,6 +908,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd member is a stale leader.
             description: >-
@@ -921,6 +935,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster has a NOSPACE alarm.
             description: >-
@@ -944,6 +959,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster has a CORRUPT alarm.
             description: >-
@@ -1113,6 +1129,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster is burning its write error budget very fast.
             description: >-
@@ -1143,6 +1160,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd cluster is burning its write error budget too fast.
             description: >-
@@ -1165,6 +1183,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd cluster is burning its write latency budget very fast.
             description: >-
@@ -1187,6 +1206,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd cluster is burning its write latency budget too fast.
             description: >-
@@ -1237,6 +1257,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd database is about to reach its quota.
             description: >-
@@ -1265,6 +1286,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd database is projected to reach its quota within hours.
             description: >-
@@ -1292,6 +1314,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd database is projected to reach its quota within days.
             description: >-
@@ -1316,6 +1339,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd learner is lagging or has not been promoted.
             description: >-
@@ -1354,6 +1378,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
           annotations:
             summary: etcd or exporter TLS certificate is about to expire.
             description: >-
@@ -1392,6 +1417,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd or exporter TLS certificate expires soon.
             description: >-
@@ -1416,6 +1442,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: etcd cluster has no recent backup.
             description: >-
@@ -1438,6 +1465,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
           annotations:
             summary: Newest etcd backup is unusually small.
             description: >-
@@ -1460,6 +1488,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd member WAL fsync latency is high.
@@ -1485,6 +1514,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd member WAL fsync latency is very high.
@@ -1510,6 +1540,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd member backend commit latency is high.
@@ -1535,6 +1566,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd member backend commit latency is very high.
@@ -1566,6 +1598,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd member disk is stalled.
@@ -1589,6 +1622,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: Classic histogram buckets are missing for an etcd member.
@@ -1612,6 +1646,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd leader is sending heartbeats late.
@@ -1636,6 +1671,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd peer round-trip time is high.
@@ -1662,6 +1698,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd member has slow watchers.
@@ -1688,6 +1725,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd leader is failing to send a snapshot.
@@ -1712,6 +1750,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd database is running out of quota.
@@ -1739,6 +1778,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: critical
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd database is about to reach its quota.
@@ -1766,6 +1806,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd database is projected to reach its quota within hours.
@@ -1796,6 +1837,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd database is projected to reach its quota within days.
@@ -1821,6 +1863,7 @@ spec:
           keep_firing_for: 2m
           labels:
             severity: warning
+            namespace: kube-system
             node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
           annotations:
             summary: etcd database is highly fragmented.
