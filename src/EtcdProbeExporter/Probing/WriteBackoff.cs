@@ -10,9 +10,9 @@ namespace EtcdProbeExporter.Probing;
 /// slow disk, the probes alone would keep an otherwise idle member busy. This class is thread-safe.
 /// </summary>
 /// <remarks>
-/// Reads keep their schedule. A stalled member cannot serve a linearizable read once any client has written, and a failed read or put
-/// restores the full rate until that probe succeeds again. Occasional timeouts on the slow member are exempt, because the full rate
-/// causes them and would otherwise never be reduced. The put that timed out is still repeated on its next tick.
+/// Reads keep their schedule, and a stalled member cannot serve a linearizable read once any client has written. A failed read or put
+/// restores the full rate until that probe succeeds again. Timeouts on a slow member are exempt while it makes progress, because the full
+/// rate causes them. The put that timed out is still repeated on its next tick.
 /// </remarks>
 internal sealed class WriteBackoff(TimeProvider time)
 {
@@ -22,32 +22,41 @@ internal sealed class WriteBackoff(TimeProvider time)
     /// </summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(30);
 
-    /// <summary>The number of slow requests that must succeed, so that recovery from a stall does not count as a slow disk.</summary>
-    private const int MinSlowRequests = 5;
-
     /// <summary>Applies to the whole duration. The network baseline comes from reads, which a saturated disk delays too.</summary>
-    private static readonly TimeSpan SlowThreshold = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SlowPutThreshold = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long requests must be slow. Shorter episodes are measured at the full rate.</summary>
+    /// <summary>How long puts must be slow. Shorter episodes are measured at the full rate.</summary>
     private static readonly TimeSpan MinSlowDuration = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long timeouts on a slow member are exempt after its last successful put or read.</summary>
-    private static readonly TimeSpan TimeoutGracePeriod = TimeSpan.FromSeconds(20);
+    /// <summary>A member that makes no progress for this long is stalled rather than slow.</summary>
+    private static readonly TimeSpan MaxProgressGap = TimeSpan.FromSeconds(20);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<EndpointAddress, SlowRequests> _slowEndpoints = [];
+    private readonly Dictionary<EndpointAddress, SlowEpisode> _slowEndpoints = [];
     private readonly Dictionary<(EndpointAddress? Endpoint, ProbeOperation), FailureReason> _failingProbes = [];
 
     /// <inheritdoc cref="ProbeObserver"/>
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
-        if (probeEvent is ProbeEvent.Finished { Result: { Operation: ProbeOperation.Put or ProbeOperation.Get } result })
+        if (probeEvent is ProbeEvent.Finished { Result: var result })
         {
-            Record(endpoint, result);
+            lock (_lock)
+            {
+                UpdateFailingProbes(endpoint, result);
+                if (endpoint is not null)
+                {
+                    UpdateEpisode(endpoint, result);
+                }
+            }
         }
         else if (probeEvent is ProbeEvent.ProbingStopped && endpoint is not null)
         {
-            Remove(endpoint);
+            lock (_lock)
+            {
+                _slowEndpoints.Remove(endpoint);
+                _failingProbes.Remove((endpoint, ProbeOperation.Put));
+                _failingProbes.Remove((endpoint, ProbeOperation.Get));
+            }
         }
     }
 
@@ -60,70 +69,71 @@ internal sealed class WriteBackoff(TimeProvider time)
 
     private static long GetPeriod(DateTimeOffset at) => at.UtcTicks / Period.Ticks;
 
+    private static bool NeedsConsensus(ProbeResult result) => result.Operation is ProbeOperation.Put or ProbeOperation.Get;
+
     private bool IsActive()
     {
         lock (_lock)
         {
             return _slowEndpoints.Count > 0 && _slowEndpoints.Values.Any(IsPersistent)
-                && _failingProbes.All(probe => probe.Value == FailureReason.Timeout && IsSlowButServing(probe.Key.Endpoint));
+                && _failingProbes.All(probe => probe.Value == FailureReason.Timeout && IsSlowButProgressing(probe.Key.Endpoint));
         }
     }
 
-    private bool IsSlowButServing(EndpointAddress? endpoint) =>
-        endpoint is not null && _slowEndpoints.TryGetValue(endpoint, out var slow) && time.Now() - slow.LastServedAt < TimeoutGracePeriod;
+    // The second condition ignores an endpoint that is no longer written to, such as a member that was replaced by a learner.
+    private bool IsPersistent(SlowEpisode episode) =>
+        episode.LastSlowPutAt - episode.Since >= MinSlowDuration && time.Now() - episode.LastSlowPutAt < Period * 2
+        && IsProgressing(episode);
 
-    // The last condition ignores an endpoint that is no longer written to, such as a member that was replaced by a learner.
-    private bool IsPersistent(SlowRequests slow) =>
-        slow.Count >= MinSlowRequests && slow.LastEndedAt - slow.FirstSentAt >= MinSlowDuration
-        && time.Now() - slow.LastEndedAt < Period * 2;
+    private bool IsSlowButProgressing(EndpointAddress? endpoint) =>
+        endpoint is not null && _slowEndpoints.TryGetValue(endpoint, out var episode) && IsProgressing(episode);
 
-    private void Record(EndpointAddress? endpoint, ProbeResult result)
+    private bool IsProgressing(SlowEpisode episode) => time.Now() - episode.LastProgressAt < MaxProgressGap;
+
+    private void UpdateFailingProbes(EndpointAddress? endpoint, ProbeResult result)
     {
-        lock (_lock)
+        if (NeedsConsensus(result) && result.Failure is { } reason)
         {
-            if (result.Failure is { } reason)
+            _failingProbes[(endpoint, result.Operation)] = reason;
+        }
+        else
+        {
+            _failingProbes.Remove((endpoint, result.Operation));
+        }
+    }
+
+    private void UpdateEpisode(EndpointAddress endpoint, ProbeResult result)
+    {
+        var isSlow = _slowEndpoints.TryGetValue(endpoint, out var episode);
+        if (result.Operation == ProbeOperation.Put)
+        {
+            if (result.Failure is not (null or FailureReason.Timeout) || result.Duration < SlowPutThreshold)
             {
-                _failingProbes[(endpoint, result.Operation)] = reason;
+                _slowEndpoints.Remove(endpoint);
                 return;
             }
 
-            _failingProbes.Remove((endpoint, result.Operation));
-            if (endpoint is not null)
-            {
-                RecordSuccess(endpoint, result);
-            }
+            episode = (isSlow ? episode : new SlowEpisode { Since = result.SentAt }) with { LastSlowPutAt = result.EndedAt };
         }
+        else if (!isSlow)
+        {
+            return;
+        }
+
+        // On a saturated member, every put and linearizable read can time out. Its revision then shows that it still applies writes.
+        var revision = result.Response?.Revision;
+        if ((NeedsConsensus(result) && result.Succeeded) || revision > episode.Revision)
+        {
+            // The episode restarts after a stall, so that catching up does not count as a slow disk.
+            var hasStalled = time.Now() - (episode.LastProgressAt ?? episode.Since) >= MaxProgressGap;
+            episode = episode with { Since = hasStalled ? time.Now() : episode.Since, LastProgressAt = time.Now() };
+        }
+
+        _slowEndpoints[endpoint] = episode with { Revision = revision ?? episode.Revision };
     }
 
-    private void RecordSuccess(EndpointAddress endpoint, ProbeResult result)
-    {
-        var isSlow = _slowEndpoints.TryGetValue(endpoint, out var slow);
-        if (result.Duration >= SlowThreshold)
-        {
-            var firstSentAt = isSlow ? slow.FirstSentAt : result.SentAt;
-            _slowEndpoints[endpoint] = new SlowRequests(slow.Count + 1, firstSentAt, result.EndedAt, result.EndedAt);
-        }
-        else if (result.Operation == ProbeOperation.Put)
-        {
-            _slowEndpoints.Remove(endpoint);
-        }
-        else if (isSlow)
-        {
-            _slowEndpoints[endpoint] = slow with { LastServedAt = result.EndedAt };
-        }
-    }
-
-    private void Remove(EndpointAddress endpoint)
-    {
-        lock (_lock)
-        {
-            _slowEndpoints.Remove(endpoint);
-            _failingProbes.Remove((endpoint, ProbeOperation.Put));
-            _failingProbes.Remove((endpoint, ProbeOperation.Get));
-        }
-    }
-
-    /// <summary>The slow puts and reads that have succeeded through one endpoint since its last fast put.</summary>
-    /// <param name="LastServedAt">When the latest successful put or linearizable read ended.</param>
-    private readonly record struct SlowRequests(int Count, Instant FirstSentAt, Instant LastEndedAt, Instant LastServedAt);
+    /// <summary>A period in which every put through one endpoint was slow or timed out.</summary>
+    /// <param name="LastProgressAt">When the member last served a put or a linearizable read, or reported a higher revision.</param>
+    /// <param name="Revision">The latest revision that the member reported.</param>
+    private readonly record struct SlowEpisode(Instant Since, Instant LastSlowPutAt, Instant? LastProgressAt, long? Revision);
 }

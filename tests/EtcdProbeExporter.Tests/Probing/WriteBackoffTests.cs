@@ -32,17 +32,21 @@ public sealed class WriteBackoffTests
         IsBackingOff.Should().Be(expected);
     }
 
-    [Fact]
-    public void Slow_reads_start_the_backoff_while_puts_time_out()
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(0, false)]
+    public void Timeouts_start_the_backoff_only_if_the_member_still_applies_writes(int revisionsPerTick, bool expected)
     {
-        for (var i = 0; i < 13; i++)
+        for (var tick = 0; tick < 13; tick++)
         {
             _time.Advance(Interval);
             Report(SlowMember, CreatePut(5) with { Failure = FailureReason.Timeout });
-            Report(SlowMember, CreatePut(3) with { Operation = ProbeOperation.Get });
+            Report(SlowMember, CreatePut(5) with { Operation = ProbeOperation.Get, Failure = FailureReason.Timeout });
+            var response = new ResponseMetadata(1, 1, tick * revisionsPerTick, 1);
+            Report(SlowMember, CreatePut(0) with { Operation = ProbeOperation.GetLocal, Response = response });
         }
 
-        IsBackingOff.Should().BeTrue();
+        IsBackingOff.Should().Be(expected);
     }
 
     [Fact]
@@ -69,6 +73,7 @@ public sealed class WriteBackoffTests
         for (var tick = 0; tick < 24; tick++)
         {
             _time.Advance(Interval);
+            Report(SlowMember, CreatePut(0) with { Operation = ProbeOperation.Get });
             if (_backoff.GetSkipReason(last) is null)
             {
                 sentAtSeconds.Add(_time.GetUtcNow().Second);
@@ -156,7 +161,11 @@ public sealed class WriteBackoffTests
     {
         RunPuts(13, seconds: 1.2);
 
-        _time.Advance(WriteBackoff.Period * 2);
+        for (var tick = 0; tick < 12; tick++)
+        {
+            _time.Advance(Interval);
+            Report(SlowMember, CreatePut(0) with { Operation = ProbeOperation.Get });
+        }
 
         IsBackingOff.Should().BeFalse();
     }
