@@ -38,7 +38,7 @@ internal static partial class AcceleratedRules
             m.Groups[1].Value + Divide(m.Groups[2].Value, DefaultFactor))
         .Replace("http://127.0.0.1:9099", receiverUrl, StringComparison.Ordinal);
 
-    private static string Accelerate(string rules, TimeSpan minDuration, int factor)
+    public static string Accelerate(string rules, TimeSpan minDuration, int factor)
     {
         rules = HeartbeatAlertRegex().Replace(rules, "");
         var accelerated = ForRegex().Replace(rules, m => m.Groups[1].Value + Divide(m.Groups[2].Value, factor, minDuration));
@@ -49,7 +49,7 @@ internal static partial class AcceleratedRules
         return RangeRegex().Replace(accelerated, m => m.Groups[1].Value == "7d" ? m.Value : $"[{Divide(m.Groups[1].Value, factor)}]");
     }
 
-    private static string Divide(string duration, int factor, TimeSpan minDuration = default)
+    public static string Divide(string duration, int factor, TimeSpan minDuration = default)
     {
         var number = double.Parse(duration[..^1], CultureInfo.InvariantCulture);
         var milliseconds =

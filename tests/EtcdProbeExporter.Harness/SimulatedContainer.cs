@@ -16,25 +16,29 @@ internal sealed partial class SimulatedContainer : IAsyncDisposable
 {
     private const string User = "1654"; // This is APP_UID in the base image.
 
-    // The arguments are the new root ($1), the binary's directory ($2), the configuration directory ($3), the secrets directory ($4), the
-    // .NET directory or an empty string ($5), the user, and the command.
+    // The arguments are the new root, a source and a target for each mount, "--", the user, and the command. The host's system directories
+    // stand in for the base image, unless a mount target is inside one.
     private const string Script = """
         set -e
-        root=$1 app=$2 config=$3 secrets=$4 dotnet=$5; shift 5
+        root=$1; shift
         mount --make-rprivate /
         mount -t tmpfs -o mode=755 tmpfs "$root"
         mkdir -p "$root/proc" "$root/dev" "$root/hidden" "$root/tmp"
         chmod 700 "$root/hidden"
         mount -t proc proc "$root/proc"
         for device in null zero random urandom full; do touch "$root/dev/$device"; mount --bind "/dev/$device" "$root/dev/$device"; done
+        targets=
+        while [ "$1" != -- ]; do
+          if [ -d "$1" ]; then mkdir -p "$root$2"; else mkdir -p "$root${2%/*}"; touch "$root$2"; fi
+          mount --bind "$1" "$root$2"; mount -o remount,bind,ro "$root$2"; targets="$targets $2"; shift 2
+        done
+        shift
         for directory in usr bin sbin lib lib64 etc; do
+          [ ! -e "$root/$directory" ] || continue
           if [ -L "/$directory" ]; then cp -P "/$directory" "$root/$directory"; elif [ -d "/$directory" ]; then mkdir -p "$root/$directory"; mount --bind "/$directory" "$root/$directory"; mount -o remount,bind,ro "$root/$directory"; fi
         done
-        for pair in "$app:/app" "$config:/config" "$secrets:/tls" ${dotnet:+"$dotnet:/dotnet"}; do
-          mkdir "$root${pair##*:}"; mount --bind "${pair%%:*}" "$root${pair##*:}"; mount -o remount,bind,ro "$root${pair##*:}"
-        done
         mount -o remount,ro "$root"
-        for place in / /app /tmp /config /tls /dev; do if touch "$root$place/.writable" 2>/dev/null; then echo "$place can be written" >&2; exit 99; fi; done
+        for place in / /tmp /dev $targets; do if touch "$root$place/.writable" 2>/dev/null; then echo "$place can be written" >&2; exit 99; fi; done
         exec chroot "$root" /bin/sh -c 'user=$1; shift; cd /hidden; exec setpriv --reuid="$user" --regid="$user" --clear-groups --no-new-privs --inh-caps=-all --bounding-set=-all -- "$@"' sh "$@"
         """;
 
@@ -72,16 +76,24 @@ internal sealed partial class SimulatedContainer : IAsyncDisposable
     }
 
     /// <summary>Starts the exporter. If <paramref name="traceFile"/> is set, strace writes the system calls to that file.</summary>
-    public RunningProcess Start(IEnumerable<string> arguments, string? traceFile = null)
+    public RunningProcess Start(IEnumerable<string> arguments, string? traceFile = null) =>
+        Start(arguments, new ContainerOptions { Mounts = [(ConfigDirectory, "/config"), (SecretsDirectory, "/tls")] }, traceFile);
+
+    /// <summary>Starts the exporter with the settings of a pod instead of the default mounts.</summary>
+    public RunningProcess Start(IEnumerable<string> arguments, ContainerOptions options, string? traceFile = null)
     {
         var root = Path.Combine(RootDirectory, Interlocked.Increment(ref _next).ToString(CultureInfo.InvariantCulture));
         Directory.CreateDirectory(root);
         // Runtime diagnostics would create files in /tmp.
         string[] runtime = IsPublished ? [] : ["DOTNET_ROOT=/dotnet", "DOTNET_EnableDiagnostics=0"];
+        string[] runtimeMount = IsPublished ? [] : [DotNetRoot, "/dotnet"];
+        string[] network = options.NetworkNamespace is { } name ? ["ip", "netns", "exec", name] : [];
         string[] command =
         [
-            "unshare", "-m", "sh", "-c", Script, "sh", root, AppDirectory, ConfigDirectory, SecretsDirectory, IsPublished ? "" : DotNetRoot,
-            User, "env", "-i", "PATH=/usr/bin:/bin", .. runtime, .. ReadImageEnvironment(), .. ReadEntryPoint(), .. arguments,
+            .. network, "unshare", "-m", "sh", "-c", Script, "sh", root,
+            AppDirectory, "/app", .. runtimeMount, .. options.Mounts.SelectMany(m => new[] { m.Source, m.Target }), "--",
+            options.User ?? User, "env", "-i", "PATH=/usr/bin:/bin", .. runtime, .. ReadImageEnvironment(), .. options.Environment,
+            .. ReadEntryPoint(), .. arguments,
         ];
         string[] tracer = traceFile is null
             ? []
