@@ -113,7 +113,7 @@ if [ -n "$all" ]; then
 else
   export DOTNET_TC_CallCountThreshold=0x2000 # Avoids tiered recompilation in exporters that run for only a few seconds.
 fi
-run_on_etcd EtcdProbeExporter.IntegrationTests EtcdProbeExporter.IntegrationTests "FullyQualifiedName~Tests"
+run_on_etcd EtcdProbeExporter.IntegrationTests EtcdProbeExporter.IntegrationTests "Run!=manual"
 for release in "${releases[@]}"; do
   case $release in
     *:faults) tests="Category=faults" ;;
@@ -142,7 +142,7 @@ total() {
   echo $sum
 }
 if [ -z "$all" ]; then
-  not_run=$(dotnet test tests/EtcdProbeExporter.IntegrationTests -c Release --no-build --list-tests --filter "Run!=quick" | grep '^    ' || true)
+  not_run=$(dotnet test tests/EtcdProbeExporter.IntegrationTests -c Release --no-build --list-tests --filter "Run!=quick&Run!=manual" | grep '^    ' || true)
   log_step "not run: analyzers, native binary, 90% of randomized cases, 80% of misbehaving-peer cases, fault injection, and $(grep -c . <<<"$not_run") integration tests in:"
   sed -E 's/^ *EtcdProbeExporter\.IntegrationTests\.(\w+)\..*/\1/' <<<"$not_run" | sort -u | paste -sd ' ' | fold -s -w 120 | sed 's/^/  /'
   log_step "run everything with './eng/test.sh --all', or one class with 'dotnet test tests/EtcdProbeExporter.IntegrationTests --filter NAME'"
