@@ -5,5 +5,5 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class MeasurementTheoryAttribute : TheoryAttribute
 {
     public MeasurementTheoryAttribute() =>
-        Skip = Environment.GetEnvironmentVariable("MEASURE") == "1" ? KubeadmFactAttribute.SkipReason : "runs only with MEASURE=1";
+        Skip = Environment.GetEnvironmentVariable("MEASURE") == "1" ? ControlPlaneFactAttribute.SkipReason : "runs only with MEASURE=1";
 }
