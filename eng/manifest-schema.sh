@@ -23,6 +23,13 @@ const kinds = {
   'monitoring.coreos.com/v1/PrometheusRule': '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/PrometheusRule',
   'monitoring.coreos.com/v1/ServiceMonitor': '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/ServiceMonitor',
   'monitoring.coreos.com/v1alpha1/ScrapeConfig': '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1alpha1/ScrapeConfig',
+  'v1/PersistentVolumeClaim': 'kubernetes-models/v1/PersistentVolumeClaim',
+  'v1/Secret': 'kubernetes-models/v1/Secret',
+  'v1/ServiceAccount': 'kubernetes-models/v1/ServiceAccount',
+  'networking.k8s.io/v1/Ingress': 'kubernetes-models/networking.k8s.io/v1/Ingress',
+  'networking.k8s.io/v1/NetworkPolicy': 'kubernetes-models/networking.k8s.io/v1/NetworkPolicy',
+  'policy/v1/PodDisruptionBudget': 'kubernetes-models/policy/v1/PodDisruptionBudget',
+  'monitoring.coreos.com/v1alpha1/AlertmanagerConfig': '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1alpha1/AlertmanagerConfig',
 };
 const files = Object.values(kinds).map(file => `node_modules/${file}.d.ts`);
 const program = ts.createProgram(files, { moduleResolution: ts.ModuleResolutionKind.Node10, strict: true, skipLibCheck: true });

@@ -293,7 +293,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
-      # they cover more than 40% of the range.
+      # they cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that inhibits it.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
@@ -301,6 +301,7 @@ groups:
               (
                 etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"} == 1
                   or avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
+                    and changes(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[15m]) > 2
               )
                 unless on (${series_labels}) (
                   etcd_probe_endpoint_stall_info{where="backend"} == 1

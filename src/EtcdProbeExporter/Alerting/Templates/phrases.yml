@@ -20,8 +20,9 @@ join_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoi
 # The same join for the etcd-probe-upkeep group, which records its own copy of the labels.
 join_upkeep_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info'
 
-# One series per exporter and endpoint. The node label is the endpoint's host. For a loopback address or a Unix socket, it is the exporter's
-# node instead, taken from the target's node label or else from its instance label. The lines are indented for use in a rule.
+# One series per exporter and endpoint. The node label is the node label of the exporter that runs on the endpoint's host, or else the host
+# itself. For a loopback address or a Unix socket, it is the exporter's node instead, taken from the target's node label or else from its
+# instance label. The lines are indented for use in a rule.
 member_labels: |-
   topk by (${series_labels}) (1, max by (job, instance, ${alert_labels}) (
               label_replace(
@@ -37,13 +38,27 @@ member_labels: |-
                       ),
                       "etcd_member", "$1", "member_name", "(.+)"
                     ),
-                    "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
-                  ),
+                    "host", "$1", "etcd_endpoint", ${host}
+                  ) * on (etcd_cluster, host) group_left (node) ${host_nodes},
                   "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
                 ),
                 "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
               )
             ))
+
+# Captures the host of an address.
+host: '"\\[?(.+?)\\]?(?::[0-9]+)?"'
+
+# One series per host, with its node label. The name of a node that is down is remembered for six hours.
+host_nodes: |-
+  topk by (etcd_cluster, host) (1, group by (etcd_cluster, host, node) (
+                    label_replace(etcd_probe_cluster_incident_open{node!=""}, "host", "$1", "instance", ${host})
+                      or on (etcd_cluster, host)
+                        label_replace(last_over_time(etcd_probe_cluster_incident_open{node!=""}[6h]), "host", "$1", "instance", ${host})
+                      or on (etcd_cluster, host) label_replace(
+                        label_replace(etcd_probe_endpoint_configured, "host", "$1", "etcd_endpoint", ${host}), "node", "$1", "host", "(.+)"
+                      )
+                  ))
 
 # Drops the cluster series of exporters that are cut off from a working cluster. For the etcd-probe-cluster group.
 unless_isolated: unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info
@@ -98,11 +113,13 @@ member: >-
   Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node ${node},
   {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }})
 
-# Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster. Without
-# such an exporter, runbook_url is the command that prints the runbook, and dashboard_url is a Grafana path.
+# Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster,
+# preferably on another node than the alert's. Without such an exporter, runbook_url is the command that prints the runbook, and dashboard_url
+# is a Grafana path.
 # exporter_url opens a range action, so it must be followed by {{ else }} ... {{ end }}.
 exporter_url: >-
-  {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+  {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+  etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
   }}http://{{ .Labels.instance }}/
 default_runbook_url: >-
   ${exporter_url}runbooks/${name}{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter runbook

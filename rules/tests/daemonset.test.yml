@@ -1,0 +1,69 @@
+# One exporter per node, with the node target label that the Helm chart and the kustomizations add.
+rule_files: [../etcd-probe.rules.yml]
+evaluation_interval: 15s
+tests:
+  - name: 'An alert names the Node and links to an exporter on another node'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '0x80'
+      - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",state="write_stalled",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '0x4 1x76'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: EtcdEndpointWriteStalled
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
+            exp_annotations:
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint 10.0.0.2:2379 (node cp-2, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
+              dashboard_url: "http://10.0.0.1:10379/"
+  - name: 'An alert names the Node after the exporter on that node has disappeared'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '0x80'
+      - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'
+        values: '1x3 stale'
+      - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",state="write_stalled",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '0x4 1x76'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: EtcdEndpointWriteStalled
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
+            exp_annotations:
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint 10.0.0.2:2379 (node cp-2, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
+              dashboard_url: "http://10.0.0.1:10379/"
+  - name: 'A single stall resolves two minutes after it ends'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '0x80'
+      - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="10.0.0.2:2379",state="write_stalled",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '0x4 1x19 0x56'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: EtcdEndpointWriteStalled
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
+            exp_annotations:
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint 10.0.0.2:2379 (node cp-2, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
+              dashboard_url: "http://10.0.0.1:10379/"
+      - eval_time: 8m45s
+        alertname: EtcdEndpointWriteStalled
