@@ -116,8 +116,8 @@ fi
 run_on_etcd EtcdProbeExporter.IntegrationTests EtcdProbeExporter.IntegrationTests "Run!=manual"
 for release in "${releases[@]}"; do
   case $release in
-    *:faults) tests="Category=faults" ;;
-    *) tests="NeedsEtcd!=no" ;;
+    *:faults) tests="Category=faults&EachRelease!=no" ;;
+    *) tests="EachRelease!=no" ;;
   esac
   ETCD_TEST_RELEASE=${release%:faults} run_on_etcd "EtcdProbeExporter.IntegrationTests-${release%:faults}" EtcdProbeExporter.IntegrationTests "$tests"
 done

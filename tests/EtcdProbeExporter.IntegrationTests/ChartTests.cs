@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>
 /// Installs the chart and the kustomizations on a real API server with Pod Security admission. Pods are created but never run.
 /// </summary>
-[Trait("NeedsEtcd", "no")] // One etcd release is enough.
+[Trait("EachRelease", "no")]
 public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluster>
 {
     private const string Registry = "--set=image.registry=registry.example.com";

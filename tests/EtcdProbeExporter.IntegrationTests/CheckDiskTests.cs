@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the check-disk subcommand on slow, hung and unwritable disks, and that it leaves no file behind.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class CheckDiskTests : IDisposable
 {
     private static readonly TimeSpan HangDelay = TimeSpan.FromMinutes(5);

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the exit codes and error messages of the binary.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 [Trait("Run", "quick")]
 public sealed class CommandLineTests
 {

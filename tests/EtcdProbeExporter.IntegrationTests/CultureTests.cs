@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests that number formatting does not depend on the machine's locale.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class CultureTests
 {
     [IcuFact]

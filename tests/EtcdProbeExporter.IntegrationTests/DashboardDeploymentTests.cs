@@ -6,7 +6,7 @@ using EtcdProbeExporter.Tests.Grafana;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Evaluates the dashboard queries with promtool, for different numbers and placements of exporters.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class DashboardDeploymentTests
 {
     private const string Job = "exporters";

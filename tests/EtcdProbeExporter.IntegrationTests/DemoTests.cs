@@ -5,7 +5,7 @@ using EtcdProbeExporter.Tests;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the demo script, which must still be running when the user opens its status page.</summary>
-[Trait("NeedsEtcd", "no")] // The demo uses the installed etcd, not the release under test.
+[Trait("EachRelease", "no")] // The demo uses the installed etcd, not the release under test.
 public sealed class DemoTests
 {
     [EtcdFact("setsid", "curl")]

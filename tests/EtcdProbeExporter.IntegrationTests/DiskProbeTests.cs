@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the probe of the exporter's local disk while that disk is slow or hung. These tests do not need etcd.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class DiskProbeTests : IDisposable
 {
     private const string DurationMetric = "etcd_probe_disk_sync_duration_seconds";

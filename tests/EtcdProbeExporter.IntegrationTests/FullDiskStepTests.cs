@@ -4,6 +4,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the findings and the first step while the disk that etcd shares with <c>disk.path</c> fills up.</summary>
 [Trait("Category", "faults")]
+[Trait("EachRelease", "no")]
 public sealed class FullDiskStepTests
 {
     [RootFact("mount", "fallocate")]

@@ -70,7 +70,7 @@ public sealed class HistoryTests : IDisposable
     /// file starts almost full, so it is rotated shortly before or during a kill.
     /// </summary>
     [Fact]
-    [Trait("NeedsEtcd", "no")]
+    [Trait("EachRelease", "no")]
     public async Task Journal_stays_readable_when_the_exporter_is_killed_at_any_point()
     {
         var kills = int.Parse(Environment.GetEnvironmentVariable("JOURNAL_KILLS") ?? "6", CultureInfo.InvariantCulture);

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Follows a hung disk on a kubeadm control plane from the kubelet's failed renewals to the page.</summary>
 [Collection(ExclusiveTests.Name)]
-[Trait("NeedsEtcd", "no")] // One etcd release is enough.
+[Trait("EachRelease", "no")]
 public sealed class KubernetesIncidentTests(ITestOutputHelper output)
 {
     /// <summary>The probes run at their default rate. With faster rules, alerts could fire in an order that production cannot.</summary>

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// </summary>
 [Collection(ExclusiveTests.Name)]
 [Trait("Run", "manual")]
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class KubernetesMeasurements(ITestOutputHelper output)
 {
     private static readonly TimeSpan SlowFsync = TimeSpan.FromSeconds(1.2);

@@ -4,6 +4,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests a single request that takes every member seconds to apply, such as a delete of a million keys.</summary>
 [Collection(ExclusiveTests.Name)]
+[Trait("EachRelease", "no")]
 public sealed class LargeDeleteTests
 {
     [EtcdFact]

@@ -4,6 +4,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the first step when the quota is filled with live keys, which compaction and defragmentation cannot free.</summary>
 [Trait("Category", "faults")]
+[Trait("EachRelease", "no")]
 public sealed class LiveDataQuotaStepTests
 {
     [EtcdFact]

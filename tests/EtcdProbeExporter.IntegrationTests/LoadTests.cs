@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests that a heavily loaded cluster is at worst reported as slow, and that its states do not flap.</summary>
-[Trait("NeedsEtcd", "no")] // One etcd release is enough.
+[Trait("EachRelease", "no")]
 [Collection(ExclusiveTests.Name)]
 public sealed class LoadTests(ITestOutputHelper output)
 {

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// Starts and stops the exporter under the adverse conditions that shells, containers and service managers create. Exit codes must keep
 /// their meaning.
 /// </summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class ProcessLifecycleTests
 {
     /// <summary>A port that is reserved for these tests and on which nothing listens. Test data refers to it as CLOSED.</summary>

@@ -1,7 +1,7 @@
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Runs the rule tests as shipped, with the oldest supported promtool.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class PromtoolRuleTests
 {
     public static TheoryData<string> TestFiles { get; } = Promtool.GetTestFiles();

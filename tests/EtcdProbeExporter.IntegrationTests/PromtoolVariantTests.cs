@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// Runs one <see cref="RuleTestVariants">variant</see> of each rule test with the newest promtool. Set <c>RULE_TEST_VARIANTS=all</c> to
 /// run every variant, which is too slow for CI.
 /// </summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class PromtoolVariantTests
 {
     public static TheoryData<string> TestFiles { get; } = Promtool.GetTestFiles();

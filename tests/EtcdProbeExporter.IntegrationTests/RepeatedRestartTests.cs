@@ -3,6 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 [Trait("Category", "faults")]
+[Trait("EachRelease", "no")]
 public sealed class RepeatedRestartTests
 {
     [EtcdFact]

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Validates the shipped rules and Alertmanager configuration with promtool and amtool.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class RulesTests
 {
     private static readonly string RulesDirectory = Path.Combine(Repository.Root, "rules");

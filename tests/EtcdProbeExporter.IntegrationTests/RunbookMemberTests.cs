@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>
 /// Checks the log lines that the runbooks quote against real etcd, and the checks that protect a member from a procedure.
 /// </summary>
-[Trait("NeedsEtcd", "no")] // One etcd release is enough.
+[Trait("EachRelease", "no")]
 public sealed class RunbookMemberTests
 {
     [RootFact("ip")]

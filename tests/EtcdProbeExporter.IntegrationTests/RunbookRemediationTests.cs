@@ -45,7 +45,7 @@ public sealed partial class RunbookRemediationTests
     }
 
     [RootFact("ip")]
-    [Trait("NeedsEtcd", "no")] // One etcd release is enough.
+    [Trait("EachRelease", "no")]
     public async Task NoSpace_from_live_data_skips_defragmentation_and_is_fixed_by_raising_the_quota()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.Debian], SmallQuota);
@@ -79,7 +79,7 @@ public sealed partial class RunbookRemediationTests
     }
 
     [KubeadmFact("ip")]
-    [Trait("NeedsEtcd", "no")] // One etcd release is enough.
+    [Trait("EachRelease", "no")]
     public async Task NoSpace_on_Kubernetes_is_traced_to_a_namespace_and_fixed_by_deleting_its_objects()
     {
         const string Kubectl = "kubectl --kubeconfig /etc/kubernetes/super-admin.conf";
@@ -112,7 +112,7 @@ public sealed partial class RunbookRemediationTests
     }
 
     [RootFact("ip", "curl")]
-    [Trait("NeedsEtcd", "no")] // One etcd release is enough.
+    [Trait("EachRelease", "no")]
     public async Task Corrupt_member_is_replaced_and_the_alarm_is_disarmed_only_afterward()
     {
         await using var cluster = await NodeCluster.StartAsync(SystemdLayouts);
@@ -143,7 +143,7 @@ public sealed partial class RunbookRemediationTests
     }
 
     [KubeadmFact("ip", "faketime")]
-    [Trait("NeedsEtcd", "no")] // One etcd release is enough.
+    [Trait("EachRelease", "no")]
     public async Task Renewed_certificates_take_effect_immediately_and_a_new_CA_only_after_a_restart()
     {
         const string NewClient = "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /var/tmp/new.crt --key /var/tmp/new.key "

@@ -47,7 +47,7 @@ public sealed class RunbookRestoreTests
     }
 
     [RootFact("ip")]
-    [Trait("NeedsEtcd", "no")] // This test uses Debian's own etcd 3.4, which has no etcdutl.
+    [Trait("EachRelease", "no")] // This test uses Debian's own etcd 3.4, which has no etcdutl.
     public async Task Backup_is_checked_and_restored_with_Debian_defaults_and_a_damaged_backup_changes_nothing()
     {
         const string OnlyMember = "INITIAL_CLUSTER=m1=http://localhost:2380";
@@ -91,7 +91,7 @@ public sealed class RunbookRestoreTests
     }
 
     [KubeadmFact("ip")]
-    [Trait("NeedsEtcd", "no")] // One etcd release is enough.
+    [Trait("EachRelease", "no")]
     public async Task Kubeadm_survivor_is_restored_alone_and_the_other_members_rejoin()
     {
         const string ApiServerManifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";

@@ -22,7 +22,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     [InlineData("simple", 0)]
     [InlineData("jwt", 1_000_000_000)]
     [InlineData("certificate", 0)]
-    [Trait("NeedsEtcd", "no")] // This test chooses its own etcd release, so it runs only once.
+    [Trait("EachRelease", "no")] // This test chooses its own etcd release, so it runs only once.
     public Task Exporter_recovers_after_a_restore_without_access_to_status(string auth, long revisionBump) =>
         AssertRestoreAsync(auth, EtcdRelease.RootOnlyStatus, revisionBump);
 

@@ -5,6 +5,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the first step when adding a second voting member takes the quorum from a single-member cluster.</summary>
 [Trait("Category", "faults")]
+[Trait("EachRelease", "no")]
 public sealed class UnstartedMemberStepTests
 {
     [EtcdFact]

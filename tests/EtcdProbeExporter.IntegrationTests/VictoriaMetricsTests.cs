@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests the shipped rules with VictoriaMetrics instead of Prometheus. One etcd release is enough.</summary>
-[Trait("NeedsEtcd", "no")]
+[Trait("EachRelease", "no")]
 public sealed class VictoriaMetricsTests(ITestOutputHelper output)
 {
     [EtcdFact("vmalert")]
