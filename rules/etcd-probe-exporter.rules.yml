@@ -33,11 +33,13 @@ groups:
             minutes{{ else }}Prometheus has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire. Do
             now: Start the exporter again. If it exits immediately, its log output names the invalid setting.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeExporterDown{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeStale
         expr: |-
@@ -54,11 +56,13 @@ groups:
             {{ $labels.etcd_cluster }}) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the
             exporter's CPU limit. If it has no limit, restart the exporter.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeStale{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeStale{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeInternalError
         expr: |-
@@ -74,11 +78,13 @@ groups:
             now: Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors
             continue. etcd needs no action.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeInternalError{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeInternalError{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeConfigRefused
         expr: |-
@@ -94,11 +100,13 @@ groups:
             with that file. Do now: Correct the configuration errors listed in the exporter's log output. By default, the exporter
             reloads the file within 30 seconds, without a restart.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeConfigRefused{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeConfigRefused{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeDiskSlow
         expr: |-
@@ -115,11 +123,13 @@ groups:
             (p90, or a write that is still blocked). Do now: Find the other processes that write to the disk of that node, and
             stop them or move them to another disk.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeDiskSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeDiskSlow{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       # Requires disk.path. The value is the free fraction of the file system's space or inodes.
       - alert: EtcdDiskSpaceLow
@@ -143,11 +153,13 @@ groups:
             {{ $labels.resource }} free. etcd exits when it cannot write to its data directory. Do now: Free up space on the file
             system that holds etcd's data directory, or expand it. Do not delete files in the data directory.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDiskSpaceLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdDiskSpaceLow{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdDiskSpaceLow
         expr: |-
@@ -170,11 +182,13 @@ groups:
             {{ $labels.resource }} free. etcd exits when it cannot write to its data directory. Do now: Free up space on the file
             system that holds etcd's data directory, or expand it. Do not delete files in the data directory.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDiskSpaceLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdDiskSpaceLow{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeBucketsMissing
         expr: |-
@@ -190,11 +204,13 @@ groups:
             Do now: Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is
             scrape_classic_histograms.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeBucketsMissing{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeWatchdog
         expr: |-
@@ -208,9 +224,11 @@ groups:
             This alert always fires to show that Prometheus and Alertmanager are working. Do now: Route it to a dead man's switch
             that pages when it stops arriving.
           runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeWatchdog{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
             runbook EtcdProbeWatchdog{{ end }}
           dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}

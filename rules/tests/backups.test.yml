@@ -76,7 +76,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
               summary: "Newest etcd backup is unusually small."
-              description: "Cluster prod: the newest backup matching /b/*.db is 48% of the usual size. Do now: Check the latest backup of cluster prod with etcdutl snapshot status. If it is damaged, take a new backup."
+              description: "Cluster prod: the newest backup matching /b/*.db is 48% of the usual size. Do now: Verify the checksum of the latest backup of cluster prod. If it is wrong, take a new backup."
               runbook_url: "etcd-probe-exporter runbook EtcdBackupSmall"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 65m

@@ -132,7 +132,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// member is stopped, and moving its clients helps as long as the rest of the cluster works.
     /// </summary>
     private static string DescribeDeniedStep(Cause cause, GateDenial denial) => $"{GetInvestigation(cause)} {DescribeDenial(denial)}"
-        + (cause == EndpointCauses.DiskStalled && denial is GateDenial.NeededForQuorum or GateDenial.AnotherMember
+        + (cause == EndpointCauses.DiskStalled
+            && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember
             ? " If a Kubernetes API server uses only this member, take it out of its load balancer."
             : "");
 

@@ -10,6 +10,9 @@ namespace EtcdProbeExporter.StatusPage;
 /// <summary>Renders one cluster on the status page: key facts and the first step, then endpoints, findings and history.</summary>
 internal static class ClusterSection
 {
+    /// <summary>The shared procedure that several first steps refer to. It has no alert, so no finding links to it.</summary>
+    private const string StartupRunbook = "MemberWillNotStart";
+
     private const int MaxFailureRows = 12;
 
     public static void Write(HtmlBuilder html, ClusterReport report)
@@ -52,6 +55,11 @@ internal static class ClusterSection
         if (diagnosis.FirstStep is { } step)
         {
             html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");
+            if (step.Text.Contains(StartupRunbook, StringComparison.Ordinal))
+            {
+                var path = RunbookLink.GetPath(StartupRunbook, report.Name, step.Endpoint);
+                html.Add($"<p><a href=\"{path}\">{StartupRunbook} runbook</a></p>\n");
+            }
         }
 
         html.AddLiteral("</div>\n");

@@ -31,7 +31,7 @@ public sealed class DisruptionGateTests
         var step = Diagnosis.Diagnose(TestClusters.HungLeader()).FirstStep!;
 
         (step.Cause.Name, step.Action, step.Target).Should().Be(("disk_hangs", RemediationAction.Look, RemediationTarget.Nothing));
-        step.Text.Should().StartWith("Check the disk of node m1").And.EndWith("until repeated probes confirm the cause.");
+        step.Text.Should().StartWith("Check the disk of node m1").And.Contain("until repeated probes confirm the cause.");
     }
 
     [Fact]

@@ -180,6 +180,15 @@ public sealed class StatusPageTests
     }
 
     [Fact]
+    public void First_step_for_an_unresponsive_member_links_to_the_startup_runbook()
+    {
+        var endpoints = TestClusters.Healthy().Probes.Endpoints;
+        var state = TestClusters.CreateState(endpoints, stateOverrides: (2, EndpointState.Unresponsive, null));
+
+        RenderPage(TestClusters.CreateReport(state)).Should().Contain("<a href=\"runbooks/MemberWillNotStart?cluster=prod");
+    }
+
+    [Fact]
     public void Recommended_action_appears_directly_under_its_finding()
     {
         var diagnosis = Diagnosis.Diagnose(TestClusters.HungLeader());

@@ -20,7 +20,7 @@ EtcdBackupOld:
   not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
   otherwise: "Take a manual backup of cluster {cluster} with etcdctl snapshot save. Then find out why the scheduled backup is missing."
 EtcdBackupSmall:
-  otherwise: "Check the latest backup of cluster {cluster} with etcdutl snapshot status. If it is damaged, take a new backup."
+  otherwise: "Verify the checksum of the latest backup of cluster {cluster}. If it is wrong, take a new backup."
 EtcdCertificateExpiring:
   client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring. etcd loads a renewed certificate without a restart, but needs one for a new CA."
   peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring. etcd loads a renewed certificate without a restart, but needs one for a new CA."
@@ -95,7 +95,7 @@ EtcdEndpointWriteStalled:
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
   slow_disk: "Reduce I/O load on the disk of node {node}. The metrics of member {member} show slow fsyncs."
   part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
-  otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, and peer errors point to the network."
+  otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
 EtcdFaultToleranceExhausted:
   otherwise: "Repair the unavailable member. Do not restart or upgrade any other member until it is back."
 EtcdFrequentLeaderChanges:
@@ -143,7 +143,7 @@ EtcdProbeSlowWrites:
   slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
   slow_with_leader: "Cause not determined. Check the leader first: it is also slow, and writes through every member wait for it."
-  slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, and peer errors point to the network."
+  slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
   otherwise: "Reduce I/O load on the disk of node {node}, such as a backup job or a noisy neighbor. If all endpoints are slow, start with the leader's node."
 EtcdProbeStale:
   otherwise: "Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
