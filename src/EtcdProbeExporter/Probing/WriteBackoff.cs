@@ -25,14 +25,14 @@ internal sealed class WriteBackoff(TimeProvider time)
     /// <summary>Applies to the whole duration. The network baseline comes from reads, which a saturated disk delays too.</summary>
     private static readonly TimeSpan SlowPutThreshold = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long puts must be slow. Shorter episodes are measured at the full rate.</summary>
+    /// <summary>How long puts must be slow. Shorter slowdowns are measured at the full rate.</summary>
     private static readonly TimeSpan MinSlowDuration = TimeSpan.FromMinutes(1);
 
     /// <summary>A member that makes no progress for this long is stalled rather than slow.</summary>
     private static readonly TimeSpan MaxProgressGap = TimeSpan.FromSeconds(20);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<EndpointAddress, SlowEpisode> _slowEndpoints = [];
+    private readonly Dictionary<EndpointAddress, SlowStreak> _slowEndpoints = [];
     private readonly Dictionary<(EndpointAddress? Endpoint, ProbeOperation), FailureReason> _failingProbes = [];
 
     /// <inheritdoc cref="ProbeObserver"/>
@@ -45,7 +45,7 @@ internal sealed class WriteBackoff(TimeProvider time)
                 UpdateFailingProbes(endpoint, result);
                 if (endpoint is not null)
                 {
-                    UpdateEpisode(endpoint, result);
+                    UpdateStreak(endpoint, result);
                 }
             }
         }
@@ -81,14 +81,14 @@ internal sealed class WriteBackoff(TimeProvider time)
     }
 
     // The second condition ignores an endpoint that is no longer written to, such as a member that was replaced by a learner.
-    private bool IsPersistent(SlowEpisode episode) =>
-        episode.LastSlowPutAt - episode.Since >= MinSlowDuration && time.Now() - episode.LastSlowPutAt < Period * 2
-        && IsProgressing(episode);
+    private bool IsPersistent(SlowStreak streak) =>
+        streak.LastSlowPutAt - streak.Since >= MinSlowDuration && time.Now() - streak.LastSlowPutAt < Period * 2
+        && IsProgressing(streak);
 
     private bool IsSlowButProgressing(EndpointAddress? endpoint) =>
-        endpoint is not null && _slowEndpoints.TryGetValue(endpoint, out var episode) && IsProgressing(episode);
+        endpoint is not null && _slowEndpoints.TryGetValue(endpoint, out var streak) && IsProgressing(streak);
 
-    private bool IsProgressing(SlowEpisode episode) => time.Now() - episode.LastProgressAt < MaxProgressGap;
+    private bool IsProgressing(SlowStreak streak) => time.Now() - streak.LastProgressAt < MaxProgressGap;
 
     private void UpdateFailingProbes(EndpointAddress? endpoint, ProbeResult result)
     {
@@ -102,9 +102,9 @@ internal sealed class WriteBackoff(TimeProvider time)
         }
     }
 
-    private void UpdateEpisode(EndpointAddress endpoint, ProbeResult result)
+    private void UpdateStreak(EndpointAddress endpoint, ProbeResult result)
     {
-        var isSlow = _slowEndpoints.TryGetValue(endpoint, out var episode);
+        var isSlow = _slowEndpoints.TryGetValue(endpoint, out var streak);
         if (result.Operation == ProbeOperation.Put)
         {
             if (result.Failure is not (null or FailureReason.Timeout) || result.Duration < SlowPutThreshold)
@@ -113,7 +113,7 @@ internal sealed class WriteBackoff(TimeProvider time)
                 return;
             }
 
-            episode = (isSlow ? episode : new SlowEpisode { Since = result.SentAt }) with { LastSlowPutAt = result.EndedAt };
+            streak = (isSlow ? streak : new SlowStreak { Since = result.SentAt }) with { LastSlowPutAt = result.EndedAt };
         }
         else if (!isSlow)
         {
@@ -122,18 +122,18 @@ internal sealed class WriteBackoff(TimeProvider time)
 
         // On a saturated member, every put and linearizable read can time out. Its revision then shows that it still applies writes.
         var revision = result.Response?.Revision;
-        if ((NeedsConsensus(result) && result.Succeeded) || revision > episode.Revision)
+        if ((NeedsConsensus(result) && result.Succeeded) || revision > streak.Revision)
         {
-            // The episode restarts after a stall, so that catching up does not count as a slow disk.
-            var hasStalled = time.Now() - (episode.LastProgressAt ?? episode.Since) >= MaxProgressGap;
-            episode = episode with { Since = hasStalled ? time.Now() : episode.Since, LastProgressAt = time.Now() };
+            // The streak restarts after a stall, so that catching up does not count as a slow disk.
+            var hasStalled = time.Now() - (streak.LastProgressAt ?? streak.Since) >= MaxProgressGap;
+            streak = streak with { Since = hasStalled ? time.Now() : streak.Since, LastProgressAt = time.Now() };
         }
 
-        _slowEndpoints[endpoint] = episode with { Revision = revision ?? episode.Revision };
+        _slowEndpoints[endpoint] = streak with { Revision = revision ?? streak.Revision };
     }
 
     /// <summary>A period in which every put through one endpoint was slow or timed out.</summary>
     /// <param name="LastProgressAt">When the member last served a put or a linearizable read, or reported a higher revision.</param>
     /// <param name="Revision">The latest revision that the member reported.</param>
-    private readonly record struct SlowEpisode(Instant Since, Instant LastSlowPutAt, Instant? LastProgressAt, long? Revision);
+    private readonly record struct SlowStreak(Instant Since, Instant LastSlowPutAt, Instant? LastProgressAt, long? Revision);
 }
