@@ -74,7 +74,7 @@ internal sealed class OperatorConfiguration(RenderedChart chart, int speedup)
         });
         return FormattableString.Invariant($$"""
             route:
-              receiver: nobody
+              receiver: discard
               group_by: [namespace]
               group_wait: {{GroupWait.TotalMilliseconds:0}}ms
               group_interval: {{GroupInterval.TotalMilliseconds:0}}ms
@@ -82,7 +82,7 @@ internal sealed class OperatorConfiguration(RenderedChart chart, int speedup)
               routes: [{ matchers: [severity = critical], receiver: pager }]
             inhibit_rules: {{new JsonArray([.. rules]).ToJsonString()}}
             receivers:
-              - name: nobody
+              - name: discard
               - name: pager
                 webhook_configs: [{ url: '{{receiverUrl}}/pager' }]
             """);
