@@ -291,8 +291,8 @@ groups:
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
             {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
-            database, then compact, delete keys or raise the quota. Defragmentation helps only if the size in use is well below
-            the quota.
+            database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if
+            the size in use is well below the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query

@@ -719,7 +719,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, kind: lost_write }
             exp_annotations:
               summary: "etcd cluster violated a consistency guarantee."
-              description: "Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member's data directory, then compare the members with etcdctl endpoint hashkv."
+              description: "Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
               runbook_url: "etcd-probe-exporter runbook EtcdConsistencyViolation"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 1h9m
@@ -758,7 +758,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Compare the database size with the size in use. If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm."
+              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 12m
@@ -781,7 +781,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Compare the database size with the size in use. If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm."
+              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
   - name: 'EtcdAlarmCorrupt fires once per member, regardless of which endpoints report the alarm, and resolves'

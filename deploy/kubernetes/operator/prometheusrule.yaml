@@ -430,8 +430,8 @@ spec:
             summary: etcd cluster violated a consistency guarantee.
             description: >-
               Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour. Do now: Do
-              not restart or defragment any member. Back up every member's data directory, then compare the members with etcdctl
-              endpoint hashkv.
+              not restart or defragment any member. Back up every member's data directory, then compare the members at one revision
+              with etcdctl endpoint hashkv --rev.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1013,8 +1013,8 @@ spec:
             description: >-
               Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ if $labels.etcd_member }} on member {{ $labels.etcd_member }}
               (endpoint {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
-              {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Compare the database size with the size in use.
-              If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm.
+              {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Find what fills the database. Raise the quota,
+              or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1886,8 +1886,8 @@ spec:
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
               {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
-              database, then compact, delete keys or raise the quota. Defragmentation helps only if the size in use is well below
-              the quota.
+              database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if
+              the size in use is well below the quota.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query

@@ -1,19 +1,19 @@
 # The first step for each alert. A key lists the causes that a step applies to; "otherwise" is the default and ends the alert description.
 # {endpoint}, {member}, {node} and {cluster} are replaced with their values.
 EtcdAlarmCorrupt:
-  data_differ: "Replace member {member}: its data differs from the majority. Follow \"Replace a member\" in the runbook MemberWillNotStart."
+  data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
   data_agree: "Disarm the alarm with etcdctl alarm disarm. The exporter compared the hashes of all members, and they match."
   alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
   alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
-  corrupt: "Cause not determined. Compare the members with etcdctl endpoint hashkv --cluster, and read their log output. Do not restart or defragment a member yet."
+  corrupt: "Cause not determined. Compare the members at one revision with etcdctl endpoint hashkv --rev, and read their log output. Do not restart or defragment a member yet."
   otherwise: "Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
 EtcdAlarmNoSpace:
   alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
   alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
   space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
-  no_space: "Free database space: find what fills it, then compact old revisions, delete keys or raise the quota. Most of the file is in use. Disarm the alarm once the size is below the quota."
+  no_space: "Free database space: most of the file is in use. Find what fills it, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. The runbook DatabaseSpace has the remaining steps."
   fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
-  otherwise: "Compare the database size with the size in use. If most is in use, compact, delete keys or raise the quota; otherwise defragment. Then disarm the alarm."
+  otherwise: "Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
 EtcdBackendCommitSlow:
   otherwise: "Find and stop other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
 EtcdBackupOld:
@@ -31,8 +31,8 @@ EtcdClusterReadsFailing:
 EtcdClusterWritesFailing:
   otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
 EtcdConsistencyViolation:
-  data_differ: "Replace member {member}: its data differs from the majority. Follow \"Replace a member\" in the runbook MemberWillNotStart."
-  otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members with etcdctl endpoint hashkv."
+  data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
+  otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
 EtcdDatabaseFillingUp:
   otherwise: "Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
 EtcdDatabaseFragmented:
@@ -40,7 +40,7 @@ EtcdDatabaseFragmented:
 EtcdDatabaseGrowing:
   otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction. Otherwise, find the client whose data keeps growing."
 EtcdDatabaseQuotaLow:
-  otherwise: "Find what fills the database, then compact, delete keys or raise the quota. Defragmentation helps only if the size in use is well below the quota."
+  otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if the size in use is well below the quota."
 EtcdDiskSpaceLow:
   otherwise: "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the data directory."
 EtcdDiskStalled:
@@ -161,7 +161,7 @@ EtcdStaleLeader:
 EtcdTermDivergence:
   otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
 EtcdVersionsDiffer:
-  loses_data: "Compare the members' data with etcdctl endpoint hashkv. Then upgrade one member at a time to the fixed patch release or later."
+  loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade one member at a time to the fixed patch release or later."
   otherwise: "Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
 EtcdWalFsyncSlow:
   otherwise: "Find and stop other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
