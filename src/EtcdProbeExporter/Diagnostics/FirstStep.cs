@@ -122,7 +122,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// </summary>
     private static bool PreventsRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state) =>
         (finding.Cause == LatentCauses.DiskFull && findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
-            && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk))
+            && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
+            && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }) // Members on other nodes can restore quorum sooner.
         || (finding.Cause == LatentCauses.NeverStarted && state.View.FailureTolerance <= 0
             && findings.All(other => !other.IsFault || other.Cause?.Specificity == Specificity.Consequence
                 || (other.Endpoint is { } endpoint && state.View.Mismatch.NotInMemberList.Contains(endpoint))));
@@ -139,7 +140,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     private static string GetInvestigation(Cause cause) => cause.Action switch
     {
-        RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --cluster.",
+        RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --rev.",
         RemediationAction.Restart => "Check the process state and the log output of member {member} on node {node}.",
         _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors.",
     };

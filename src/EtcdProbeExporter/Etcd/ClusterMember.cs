@@ -33,5 +33,5 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
     public static IReadOnlyList<ClusterMember> FromList(IEnumerable<Member> members) => [.. members.Take(MaxMembers).Select(From)];
 
     private static IReadOnlyList<string> LimitUrls(IEnumerable<string> urls) =>
-        [.. urls.Where(url => url.Length <= UntrustedText.MaxUrlLength).Take(MaxUrls)];
+        [.. urls.Where(url => url.Length <= UntrustedText.MaxUrlLength && !url.Any(char.IsControl)).Take(MaxUrls)];
 }

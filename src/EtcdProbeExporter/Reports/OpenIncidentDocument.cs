@@ -11,5 +11,5 @@ internal sealed record OpenIncidentDocument(
     [property: Description("Summary of the failure and its impact. Human-readable; the wording may change.")] string Sentence)
 {
     public static OpenIncidentDocument? FromIncident(Incident? incident) =>
-        incident is null ? null : new(incident.Id, incident.Began, IncidentDuration.GetSeconds(incident), incident.Sentence);
+        incident is null ? null : new(incident.Id, incident.Began, incident.DurationSeconds, incident.Sentence);
 }

@@ -16,7 +16,7 @@ internal static class ClusterFacts
         {
             true => new LabeledValue("Writable", "Yes", Severity.Info),
             false => new LabeledValue("Writable", "No", Severity.Critical),
-            null => new LabeledValue("Writable", Unknown, Note: "writes not probed"),
+            null => new LabeledValue("Writable", Unknown),
         },
         CreateLeader(state),
         new LabeledValue("Term", state.View.MaxTerm?.ToString() ?? Unknown),
@@ -52,7 +52,7 @@ internal static class ClusterFacts
         return view.FailureTolerance switch
         {
             null => new(Label, Unknown, Note: note),
-            < 0 => new(Label, "Quorum lost", Severity.Critical, note),
+            < 0 => new(Label, view.RespondingVoterCount < view.QuorumSize ? "Quorum lost" : "Quorum may be lost", Severity.Critical, note),
             0 when voters > 2 => new(Label, "0", Severity.Warning, note), // A smaller cluster tolerates no failure by design.
             { } tolerance => new(Label, tolerance.ToString(), Note: note),
         };

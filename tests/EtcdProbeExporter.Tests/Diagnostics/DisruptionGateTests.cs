@@ -102,7 +102,7 @@ public sealed class DisruptionGateTests
     public void Follower_is_not_stopped_if_its_metrics_are_unavailable()
     {
         var state = WithFirstEndpointSamples(
-            CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), StorageSamples.None.WithError("connection refused"));
+            CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), CreateSamples(0).WithError("connection refused"));
 
         new DiagnosisSequence().Run(state, 300).Should()
             .OnlyContain(d => d.FirstStep!.Text.StartsWith("Cause not", StringComparison.Ordinal));

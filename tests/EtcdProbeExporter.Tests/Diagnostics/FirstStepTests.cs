@@ -74,7 +74,7 @@ public sealed class FirstStepTests
     internal void Member_that_was_removed_and_added_again_is_started_instead_of_unconfigured(FailureReason reason, string detail)
     {
         ProbeOperation[] all = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
-        ClusterMember[] list = [.. TestMembers.MemberList(2), new ClusterMember(9, "", [], false)];
+        ClusterMember[] list = [.. TestMembers.MemberList(2), new ClusterMember(9, "", [], false) { PeerUrls = ["http://m3:2380"] }];
         var others = TestClusters.Healthy().Probes.Endpoints.Take(2).Select(e => e with { Members = list });
         var replaced = TestClusters.CreateEndpoint(3, null, 3, [.. all.Select(o => (o, reason, detail))]);
         var state = TestClusters.CreateState([.. others, replaced]);

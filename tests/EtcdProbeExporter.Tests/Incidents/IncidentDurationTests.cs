@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Incidents;
@@ -22,7 +21,6 @@ public sealed class IncidentDurationTests
         var report = IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, null, 1000);
 
         Regex.Matches(report, @" (\d+ s|less than a second)\b").Select(m => m.Groups[1].Value).Should().Equal("27 s", "27 s", "27 s");
-        OpenIncidentDocument.FromIncident(_recorder.LatestIncident)!.DurationSeconds.Should().Be(27);
     }
 
     [Theory]

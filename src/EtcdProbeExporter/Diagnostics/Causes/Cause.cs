@@ -69,7 +69,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <param name="alert">The alert name that was recorded with the fault.</param>
     /// <param name="state">The state of the endpoint, or null for a cluster-wide fault.</param>
     public static Cause FromRecordedFault(string? name, string alert, EndpointState? state, StallLocation? location) =>
-        FindByName(name, alert)
+        FindByName(name, alert, state)
             ?? (state is { } knownState
                 ? EndpointCauses.All.LastOrDefault(definition => definition.Matches(knownState, location) && definition.Alert.Name == alert)
                     ?? EndpointCauses.All.FirstOrDefault(
@@ -79,9 +79,9 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
                     ?? EndpointCauses.Unknown
                 : ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing);
 
-    private static Cause? FindByName(string? name, string alert) => name is null ? null
+    private static Cause? FindByName(string? name, string alert, EndpointState? state) => name is null ? null
         : EndpointCauses.All.Concat(ClusterCauses.All).Where(definition => definition.Name == name)
-            .OrderBy(definition => definition.Alert.Name != alert).FirstOrDefault();
+            .OrderBy(definition => definition.Alert.Name != alert).ThenBy(definition => definition.State != state).FirstOrDefault();
 }
 
 /// <summary>How well a fault explains other faults, best first.</summary>

@@ -12,7 +12,7 @@ internal static partial class EndpointCauses
     /// <summary>See <see cref="MemberProgress.WasLeaderless"/>.</summary>
     public static readonly TimeSpan CatchUpGracePeriod = TimeSpan.FromSeconds(30);
 
-    // A member that has not started yet may be the replacement, which will use the same endpoint.
+    // A member on the same host that has not started yet is likely the replacement, which will use the same endpoint.
     public static readonly Cause Removed =
         new("removed", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
         {
@@ -23,7 +23,8 @@ internal static partial class EndpointCauses
             State = EndpointState.Unreachable,
             IsExporterSide = true,
             Condition = static (endpoint, cluster) => endpoint is { Probes.LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
-                && cluster.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id && !member.NeverStarted),
+                && cluster.View is { MemberList: { Count: > 0 } list }
+                && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
         };
 
     // Members that lose their data and bootstrap again form an empty cluster. This member may then hold the only copy of the data.
@@ -111,6 +112,9 @@ internal static partial class EndpointCauses
             PastTense = "was a stale leader",
             Specificity = Specificity.Consequence,
         };
+
+    private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.NeverStarted
+        && member.PeerUrls.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var peer) && peer.Host == endpoint.Probes.Address.Uri.Host);
 
     /// <summary>
     /// Whether the member has reported a leader, or served a request that needs one, since it last reported having none. A "leader changed"

@@ -112,7 +112,8 @@ internal static partial class EndpointCauses
     /// Whether a member whose raft index has stopped is blocked in a WAL write. One loop writes the WAL, responds to heartbeats and records
     /// a change of leader (etcd server/etcdserver/raft.go). A member that only lacks entries still does the last two.
     /// </summary>
-    private static bool IsWalWriteBlocked(EndpointSnapshot probes) => probes.Storage?.Samples is [var previous, var current]
-        ? !current.HasWalAdvancedSince(previous) && !current.HasRespondedToLeaderSince(previous)
-        : probes.Status is { } status && status.Leader == status.MemberId;
+    private static bool IsWalWriteBlocked(EndpointSnapshot probes) =>
+        probes.Storage is { Error: null, Samples: [var previous, var current] }
+            ? !current.HasWalAdvancedSince(previous) && !current.HasRespondedToLeaderSince(previous)
+            : probes.Status is { } status && status.Leader == status.MemberId;
 }

@@ -52,6 +52,11 @@ public sealed class CauseDefinitionTests
     }
 
     [Fact]
+    public void Recorded_fault_selects_the_definition_for_its_state() =>
+        Cause.FromRecordedFault("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive, null).Should()
+            .BeSameAs(EndpointCauses.RunningNotServing);
+
+    [Fact]
     public void Disruptive_cause_is_never_selected_by_the_state_alone() =>
         Definitions.Where(cause => cause.IsDisruptive).Should().NotBeEmpty()
             .And.AllSatisfy(cause => cause.Condition.Should().NotBeNull(cause.Name));
