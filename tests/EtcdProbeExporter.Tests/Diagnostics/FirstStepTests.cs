@@ -18,8 +18,8 @@ public sealed class FirstStepTests
     {
         var finding = DiagnosisSequence.Sustain(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
 
-        finding.StepText.Should().Be("Stop member m1 on node m1: writes to its disk are blocked. If a Kubernetes API server uses only "
-            + "this member, also take it out of its load balancer.");
+        finding.StepText.Should().Be("Stop member m1 on node m1: its WAL is blocked, likely by the disk. If a Kubernetes API server "
+            + "uses only this member, also take it out of its load balancer.");
         finding.GetRunbookUrl(new Uri("http://e/")).Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }

@@ -98,7 +98,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
         var state = _sequence.Evaluate(1, (1, 1, 7, 270));
 
         state.SplitBrain.State.Should().Be(SplitBrainState.Confirmed);
-        state.SplitBrain.Evidence.Should().StartWith("a linearizable read through member 1 returned revision 269");
+        state.SplitBrain.Evidence.Should().StartWith("a linearizable read through member m1 returned revision 269");
         state.Violations.Single().Should().Be(new RecordedViolation(TestClusters.Now, state.Changes.Violations.Single()));
         _sequence.Evaluate(1, (1, 1, 7, 271)).Violations.Should().HaveCount(1, "the violation is retained");
     }

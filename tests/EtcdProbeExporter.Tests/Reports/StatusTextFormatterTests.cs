@@ -19,8 +19,8 @@ public sealed class StatusTextFormatterTests
             """
             prod: m1 cannot write its WAL to disk. Writes through m1 have failed for at
               least 5 s. The cluster is still writable.
-              first step: Stop member m1 on node m1: writes to its disk are blocked. If a
-              Kubernetes API server uses only this member, also take it out of its load
+              first step: Stop member m1 on node m1: its WAL is blocked, likely by the disk.
+              If a Kubernetes API server uses only this member, also take it out of its load
               balancer.
               writable, leader m2 (m2:2379) at term 12083, tolerates 0 failures
 

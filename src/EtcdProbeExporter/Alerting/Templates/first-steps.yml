@@ -52,7 +52,7 @@ EtcdEndpointDown:
   not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
   restarting: "Cause not determined. Read the log output of member {member} on node {node} to find out why it exits, and look up its last lines in the runbook MemberWillNotStart."
   down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
-  down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its disk stalled before it went down."
+  down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
   cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
   removed: "Correct the exporter's configuration: remove {endpoint}. Its member was removed from the cluster."
   closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."
@@ -86,7 +86,7 @@ EtcdEndpointReadStalled:
 EtcdEndpointWriteStalled:
   entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
   log_stands, log: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors."
-  disk_hangs: "Stop member {member} on node {node}: writes to its disk are blocked. If a Kubernetes API server uses only this member, also take it out of its load balancer."
+  disk_hangs: "Stop member {member} on node {node}: its WAL is blocked, likely by the disk. If a Kubernetes API server uses only this member, also take it out of its load balancer."
   applies_nothing, apply: "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not restart it: a large delete or compaction would start over."
   backend_hangs, backend, database, disk: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for a defragmentation, snapshot or large request."
   nothing_applied, cluster: "Wait, and do not restart any member. All members are likely applying a large delete or compaction, which would start over after a restart."
