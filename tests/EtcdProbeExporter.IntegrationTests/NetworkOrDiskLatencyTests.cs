@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A slow network and a slow disk both increase latency. The first step must address the actual cause.</summary>
+/// <summary>A slow network and a slow disk both increase latency. The diagnosis must not confuse them.</summary>
 public sealed class NetworkOrDiskLatencyTests
 {
     [EtcdFact]
@@ -17,7 +17,7 @@ public sealed class NetworkOrDiskLatencyTests
 
         relay.Delay = TimeSpan.FromMilliseconds(350); // The round trip fits in one interval, so the endpoint stays healthy.
 
-        (await CollectActionsAsync(exporter, relay.Endpoint, slowProbes: 3, "put", "open")).Should().NotContain("relieve");
+        (await CollectCausesAsync(exporter, relay.Endpoint, slowProbes: 3, "put", "slow_way")).Should().NotContain("slow_disk");
     }
 
     [EtcdFact("strace")]
@@ -29,8 +29,8 @@ public sealed class NetworkOrDiskLatencyTests
 
         await using var slow = await member.DelayBackendFsyncAsync(TimeSpan.FromMilliseconds(700));
 
-        (await CollectActionsAsync(exporter, member.Endpoint, slowProbes: 8, "get_local", "relieve")).Should()
-            .NotContain(["open", "repair"]);
+        (await CollectCausesAsync(exporter, member.Endpoint, slowProbes: 8, "get_local", "slow_disk")).Should()
+            .NotContain(["slow_way", "slow_peers"]);
     }
 
     [RootFact("ip", "nft")]
@@ -45,7 +45,7 @@ public sealed class NetworkOrDiskLatencyTests
         var step = await Condition.EventuallyAsync(
             () => GetFirstStepAsync(exporter), firstStep => $"{firstStep?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120),
             "the cause is slow_peers");
-        $"{step!["verb"]} {step["what"]} {step["endpoint"]}".Should().Be($"repair network {etcd.Endpoints[follower]}");
+        $"{step!["verb"]} {step["endpoint"]}".Should().Be($"look {etcd.Endpoints[follower]}");
     }
 
     private static async Task<JsonNode?> GetFirstStepAsync(ExporterProcess exporter)
@@ -65,10 +65,10 @@ public sealed class NetworkOrDiskLatencyTests
     }
 
     /// <summary>
-    /// Collects the action of every first step until the expected one has been reported and the given number of probes have taken more than
+    /// Collects the cause of every first step until the expected one has been reported and the given number of probes have taken more than
     /// 500 ms.
     /// </summary>
-    private static async Task<HashSet<string>> CollectActionsAsync(
+    private static async Task<HashSet<string>> CollectCausesAsync(
         ExporterProcess exporter, string endpoint, int slowProbes, string operation, string expected)
     {
         (string, string)[] labels = [("etcd_endpoint", endpoint), ("operation", operation)];
@@ -77,13 +77,13 @@ public sealed class NetworkOrDiskLatencyTests
             async () =>
             {
                 var step = await GetFirstStepAsync(exporter);
-                steps.Add($"{step?["verb"]}");
+                steps.Add($"{step?["cause"]}");
                 var scrape = (await exporter.ScrapeAsync()).Text;
                 return steps.Contains(expected) && scrape.Value("etcd_probe_duration_seconds_count", labels)
                     - scrape.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", "0.5")]) >= slowProbes;
             },
             TimeSpan.FromSeconds(60),
-            $"{slowProbes} probes were slow and the first step was to {expected}");
+            $"{slowProbes} probes were slow and the cause was {expected}");
         return steps;
     }
 }

@@ -34,7 +34,7 @@ public sealed class CauseReferenceTests
 
             ## Causes with evidence
 
-            The last column shows `first_step.action` and `first_step.target` in the JSON API. Stop, restart and replace have
+            The last column shows `first_step.verb` and `first_step.what` in the JSON API. Stop, restart and replace have
             [further conditions](operating.md#first-steps).
 
             | Cause | Required evidence | First step |
