@@ -11,7 +11,8 @@ internal sealed class CheckConfigCommand() : CliCommand("check-config")
 
         Validates the flags, environment variables and configuration file, and prints
         the effective configuration with secrets redacted. All errors are reported in
-        one run.
+        one run. With --shard and --total-shards, only that shard's clusters are
+        printed, and only their credential files are read.
 
         Exit codes: 0 valid, 2 invalid usage or configuration.
 

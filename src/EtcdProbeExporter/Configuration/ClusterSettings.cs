@@ -66,6 +66,8 @@ internal static class ClusterSettings
     public static bool SpecifiesEndpoints(RawSettings values) =>
         values.Has(Endpoints.Name) || values.GetValues(Endpoints).Any() || values[DiscoverySrv] is { Text.Length: > 0 };
 
+    public static string GetName(RawSettings values) => values[Name]?.Text ?? ClusterConfiguration.Default.Name;
+
     /// <summary>Builds and validates a cluster's configuration. The result is meaningful only if no errors were recorded.</summary>
     public static ClusterConfiguration Build(RawSettings values, SettingFileReader files)
     {

@@ -29,7 +29,7 @@ internal static class ConfigurationFile
             .. SettingCatalog.PerCluster.SelectMany(GetKeyPaths).Select(key => $"{ClustersKey}[].{key}"),
             .. SettingCatalog.Global.SelectMany(GetKeyPaths),
         ];
-        var values = new YamlFile(file, knownKeys, errors).Read(text);
+        var values = new YamlFile(file, knownKeys, errors) { GetKeyHint = ShardSettings.GetKeyHint }.Read(text);
         if (requireEndpoints && !values.Has(ClustersKey) && !errors.Errors.Any(error => error.File == file && !error.Key.Contains('.')))
         {
             var problem = values.Has("") ? "the file defines no clusters" : "the file is empty or contains only comments";

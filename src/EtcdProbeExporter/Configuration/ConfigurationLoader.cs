@@ -49,12 +49,16 @@ internal sealed class ConfigurationLoader(
         var exporter = settings.Aggregate(
             ExporterConfiguration.Default, (configuration, setting) => setting.Apply(configuration, commandLine.MergeOver(file), files));
 
+        // Every shard validates all clusters, but needs only the credential files of its own.
+        var shard = ShardSettings.Validate(exporter.Shard, commandLine, errors);
+        var noFiles = new SettingFileReader(readFile, errors) { SkipsAll = true };
         List<RawSettings> rawClusters = includeFile ? MergeClusters(commandLine, file, errors) : [];
-        List<ClusterConfiguration> clusters = [.. rawClusters.Select(values => ClusterSettings.Build(values, files))];
+        var clusters = rawClusters.ConvertAll(
+            values => ClusterSettings.Build(values, shard.Owns(ClusterSettings.GetName(values)) ? files : noFiles));
         RejectDuplicateNames(rawClusters, clusters, errors);
         var result = new ConfigurationResult
         {
-            Configuration = errors.HasErrors ? null : exporter with { Clusters = clusters },
+            Configuration = errors.HasErrors ? null : exporter with { Clusters = clusters.FindAll(cluster => shard.Owns(cluster.Name)) },
             Errors = errors.Errors,
             Warnings = errors.Warnings,
         };
@@ -65,7 +69,7 @@ internal sealed class ConfigurationLoader(
     /// <summary>Gets the merged values of each cluster. If the file has no clusters, flags and environment variables define one.</summary>
     private static List<RawSettings> MergeClusters(RawSettings commandLine, RawSettings file, ConfigurationErrors errors)
     {
-        List<RawSettings> clusters = [.. file.GetItemKeys(ConfigurationFile.ClustersKey).Select(file.GetSection)];
+        List<RawSettings> clusters = [.. file.GetItemSections(ConfigurationFile.ClustersKey)];
         if (clusters.Count > 1)
         {
             var singleClusterSettings =
@@ -93,11 +97,12 @@ internal sealed class ConfigurationLoader(
 
     private static void RejectDuplicateNames(List<RawSettings> rawClusters, List<ClusterConfiguration> clusters, ConfigurationErrors errors)
     {
-        for (var i = 1; i < clusters.Count; i++)
+        var firstIndexes = new Dictionary<string, int>(StringComparer.Ordinal);
+        for (var i = 0; i < clusters.Count; i++)
         {
-            var first = clusters.FindIndex(cluster => cluster.Name == clusters[i].Name);
-            if (first < i)
+            if (!firstIndexes.TryAdd(clusters[i].Name, i))
             {
+                var first = firstIndexes[clusters[i].Name];
                 var message = $"is already used by {rawClusters[first].GetOrigin("").Key}; each cluster needs a unique etcd_cluster label";
                 var name = rawClusters[i][ClusterSettings.Name];
                 errors.Add(new ConfigurationError(rawClusters[i].GetOrigin(ClusterSettings.Name.Name), name?.DisplayText,

@@ -7,7 +7,10 @@ internal sealed record ExporterConfiguration
 {
     public static readonly ExporterConfiguration Default = new() { Clusters = [] };
 
+    /// <summary>The clusters that this exporter probes. Those of other shards are omitted, so a shard can have none.</summary>
     public required IReadOnlyList<ClusterConfiguration> Clusters { get; init; }
+
+    public ShardConfiguration Shard { get; init; } = new();
 
     public WebConfiguration Web { get; init; } = new();
 

@@ -70,6 +70,16 @@ internal sealed class RawSettings(params IEnumerable<KeyValuePair<string, RawSet
         .Where(pair => pair.Key.StartsWith(key, StringComparison.Ordinal) && pair.Key.AsSpan(key.Length) is [] or ['.', ..])
         .Select(pair => KeyValuePair.Create(pair.Key == key ? "" : pair.Key[(key.Length + 1)..], pair.Value)));
 
+    /// <summary>
+    /// Gets the section of each item of a list of mappings. The keys are grouped first, because scanning all of them for each of thousands
+    /// of clusters would take seconds.
+    /// </summary>
+    public IEnumerable<RawSettings> GetItemSections(string list)
+    {
+        var byItem = _values.ToLookup(pair => pair.Key[..(pair.Key.IndexOf(']') + 1)]);
+        return GetItemKeys(list).Select(key => new RawSettings(byItem[key]).GetSection(key));
+    }
+
     /// <summary>Merges these values over lower-precedence ones. A list replaces the other list entirely.</summary>
     public RawSettings MergeOver(RawSettings lower)
     {

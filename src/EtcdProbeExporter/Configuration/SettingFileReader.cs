@@ -17,6 +17,9 @@ internal sealed class SettingFileReader(Func<string, string> read, Configuration
     /// </summary>
     public bool SkipsPem { get; init; }
 
+    /// <summary>Whether to skip all files, so that settings are validated without the files that they reference.</summary>
+    public bool SkipsAll { get; init; }
+
     /// <summary>Rereads every requested file, and returns whether each has the same content or is still unreadable.</summary>
     public bool AreUnchanged()
     {
@@ -24,12 +27,14 @@ internal sealed class SettingFileReader(Func<string, string> read, Configuration
         return _seen.All(seen => reader.Read(new RawSetting(seen.Path, new SettingOrigin(""))) == seen.Text);
     }
 
-    /// <summary>Reads a file. Returns null if the path is empty. Records an error and returns null if the file cannot be read.</summary>
+    /// <summary>
+    /// Reads a file. Returns null if the path is empty or files are skipped. Records an error and returns null if the file cannot be read.
+    /// </summary>
     public string? Read(RawSetting path)
     {
         try
         {
-            if (path.Text.Length == 0)
+            if (SkipsAll || path.Text.Length == 0)
             {
                 return null;
             }

@@ -22,6 +22,9 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
     /// <summary>Whether null, an empty string and an empty list count as unset, as they do in Go programs.</summary>
     private bool TreatsEmptyAsUnset { get; init; }
 
+    /// <summary>Returns a hint for the path of an unknown key, or null to suggest the known keys.</summary>
+    public Func<string, string?> GetKeyHint { get; init; } = _ => null;
+
     /// <summary>Reads a file in a format shared with Prometheus tools. An empty path yields no values.</summary>
     public static RawSettings ReadPrometheusFile(RawSetting path, IReadOnlyCollection<string> knownKeys, SettingFileReader files) =>
         new YamlFile(path.Path, knownKeys, files.Errors) { TreatsEmptyAsUnset = true }.Read(files.Read(path) ?? "");
@@ -168,7 +171,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
                 var hint = keys is ["*"] ? "keys must be strings"
                     : nearest is null ? $"expected one of {string.Join(", ", keys)}"
                     : $"did you mean \"{nearest}\"?";
-                errors.Add(keyOrigin, $"unknown key; {hint}");
+                errors.Add(keyOrigin, $"unknown key; {GetKeyHint(keyOrigin.Key) ?? hint}");
             }
         }
     }

@@ -75,6 +75,7 @@ internal sealed partial class ClusterManager(
         _clusters = updated;
         await Task.WhenAll(previous.Where(old => !updated.Exists(c => c.Context.Name == old.Context.Name)).Select(old => old.StopAsync()));
         history.RetainClusters([.. updated.Select(c => c.Context.Name)]);
+        metrics.RecordClusterCount(updated.Count);
         metrics.RecordLoadRatio(ProbeLoadEstimator.GetLoadRatio(Configurations, environment.ProcessorCount));
         if (ProbeLoadEstimator.GetOverloadWarning(Configurations, environment.ProcessorCount) is { } warning)
         {

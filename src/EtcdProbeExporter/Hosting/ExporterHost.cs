@@ -100,6 +100,11 @@ internal static partial class ExporterHost
         }
 
         Log.Listening(logger, addresses, configuration.Clusters.Sum(c => c.Endpoints.Count), configuration.Clusters.Count);
+        if (configuration.Shard.IsSharded)
+        {
+            Log.Sharded(logger, configuration.Shard.Ordinal, configuration.Shard.Total, configuration.Clusters.Count);
+        }
+
         await app.WaitForShutdownAsync(cancellationToken);
         app.Services.GetRequiredService<HistoryStore>().Stop();
         return ExitCode.Success;
@@ -112,6 +117,9 @@ internal static partial class ExporterHost
 
         [LoggerMessage(202, LogLevel.Information, "listening")]
         public static partial void Listening(ILogger logger, string address, int endpoints, int clusters);
+
+        [LoggerMessage(208, LogLevel.Information, "probing one shard of the configured clusters")]
+        public static partial void Sharded(ILogger logger, int shard, int shards, int clusters);
 
         [LoggerMessage(203, LogLevel.Critical, "failed to listen")]
         public static partial void ListenFailed(ILogger logger, string error);

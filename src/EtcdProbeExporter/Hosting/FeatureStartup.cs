@@ -41,13 +41,15 @@ internal static class FeatureStartup
 
     public static WebApplication UseProbing(this WebApplication app)
     {
-        var clusters = app.Services.GetRequiredService<LoadedConfiguration>().Configuration.Clusters;
-        if (app.Services.GetRequiredService<ClusterManager>().Prepare(clusters) is { } error)
+        var configuration = app.Services.GetRequiredService<LoadedConfiguration>().Configuration;
+        if (app.Services.GetRequiredService<ClusterManager>().Prepare(configuration.Clusters) is { } error)
         {
             throw new StartupException(error);
         }
 
-        app.Services.GetRequiredService<MetricsCollector>().RecordConfigLoad(succeeded: true);
+        var metrics = app.Services.GetRequiredService<MetricsCollector>();
+        metrics.RecordConfigLoad(succeeded: true);
+        metrics.RecordShard(configuration.Shard);
         return app;
     }
 

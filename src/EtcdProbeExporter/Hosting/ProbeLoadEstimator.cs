@@ -33,7 +33,7 @@ internal static class ProbeLoadEstimator
         : $"{CountEndpoints(clusters)} endpoints require {GetRoundsPerSecond(clusters):0} probe rounds per second. One exporter "
             + $"supports up to {MaxEndpoints} endpoints and, with {cpuCount} {(cpuCount == 1 ? "CPU" : "CPUs")}, "
             + $"{RoundsPerSecondPerCpu * cpuCount} probe rounds per second. "
-            + "Move some clusters to another exporter or increase --probe.interval"
+            + "Spread the clusters over more shards with --shard and --total-shards, or increase --probe.interval"
             + (clusters.Any(cluster => cluster.Probe.Interval < GetMinInterval(clusters))
                 ? ". Until then, the probe interval is raised to at least "
                     + $"{GetMinInterval(clusters).TotalSeconds}s"

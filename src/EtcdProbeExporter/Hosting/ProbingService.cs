@@ -25,6 +25,8 @@ internal sealed class ProbingService(
 
     public string Configuration => EffectiveConfiguration.Format(loaded.Configuration with { Clusters = manager.Configurations });
 
+    public ShardConfiguration Shard => loaded.Configuration.Shard;
+
     public bool IsReady => manager.Clusters.All(cluster => cluster.IsReady);
 
     public IReadOnlyList<ClusterReport> GetClusterReports() => [.. manager.Clusters.Select(cluster => cluster.Latest)];

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
@@ -13,6 +14,12 @@ internal sealed record ExporterState((string Version, string Revision) Build, In
 
     /// <summary>The configured probe load as a fraction of the estimated CPU capacity, or null if it is not known yet.</summary>
     public double? LoadRatio { get; init; }
+
+    /// <summary>The exporter's shard, or null before the configuration is loaded.</summary>
+    public ShardConfiguration? Shard { get; init; }
+
+    /// <summary>The number of clusters that the exporter probes, or null before probing starts.</summary>
+    public int? ClusterCount { get; init; }
 
     /// <summary>The total time that the process was throttled, or null if unknown. See <see cref="CpuThrottlingTracker"/>.</summary>
     public TimeSpan? ThrottledDuration { get; init; }
@@ -58,7 +65,19 @@ internal static class ExporterMetrics
             "etcd_probe_exporter_load_ratio",
             "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on "
                 + "the available CPUs. Above 1, probes start late and can time out even though etcd is healthy.",
-            e => e.LoadRatio);
+            e => e.LoadRatio)
+        .Gauge(
+            "etcd_probe_exporter_clusters",
+            "Number of clusters that this exporter probes. A shard can have none.",
+            e => e.ClusterCount)
+        .Gauge(
+            "etcd_probe_exporter_shard_ordinal",
+            "Zero-based ordinal of this exporter's shard (--shard).",
+            e => e.Shard?.Ordinal)
+        .Gauge(
+            "etcd_probe_exporter_total_shards",
+            "Number of shards that this exporter divides the clusters among (--total-shards). 1 means no sharding.",
+            e => e.Shard?.Total);
 
     /// <summary>The metrics that are updated from the probe events of all clusters.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>()

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
@@ -98,6 +99,10 @@ internal sealed class MetricsCollector
 
     /// <summary>Records <see cref="ExporterState.LoadRatio"/> for the configuration in effect.</summary>
     public void RecordLoadRatio(double ratio) => Registry.Updates.Post(() => _state = _state with { LoadRatio = ratio });
+
+    public void RecordShard(ShardConfiguration shard) => Registry.Updates.Post(() => _state = _state with { Shard = shard });
+
+    public void RecordClusterCount(int count) => Registry.Updates.Post(() => _state = _state with { ClusterCount = count });
 
     /// <summary>Records the fdatasync duration of a completed write of the disk probe.</summary>
     public void RecordFsync(TimeSpan duration) => Registry.Updates.Post(() => _fsyncs.Record(duration));

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
 
@@ -26,6 +27,8 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
             + $"connect-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+    public ShardConfiguration Shard { get; init; } = new();
+
     /// <summary>Renders the page, or returns null if the requested cluster does not exist.</summary>
     /// <param name="clusters">The cluster reports, in configuration order.</param>
     /// <param name="clusterName">The name of the requested cluster, or null for all clusters.</param>
@@ -45,12 +48,18 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
         html.Add(
             $"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {FormatEvaluationTime(selected)}</p></header>"
                 + $"\n");
+        if (Shard.IsSharded)
+        {
+            var scope = clusters.Count == 0 ? "No clusters are assigned to it." : "The clusters of other shards are not shown.";
+            html.Add($"<p class=\"muted\">This exporter is {Shard.ToString()}. {scope}</p>\n");
+        }
+
         if (selected.Count == 1)
         {
             html.AddLiteral(clusters.Count > 1 ? "<p><a href=\"./\">All clusters</a></p>\n" : "");
             ClusterSection.Write(html, selected[0]);
         }
-        else
+        else if (selected.Count > 0)
         {
             WriteOverview(html, selected);
         }

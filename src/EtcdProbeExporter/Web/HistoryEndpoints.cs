@@ -38,12 +38,15 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
 
         var (cluster, endpoint) = (context.Request.GetQueryValue("cluster"), context.Request.GetQueryValue("endpoint"));
         var clusters = exporter.GetClusterReports().Where(r => cluster is null || r.Name == cluster).Select(r => r.State).ToList();
-        if (clusters.Count != 1)
+        if (clusters.Count > 1 || (cluster is null && exporter.Shard.IsSharded)) // A shard may have a single cluster by chance.
         {
-            return clusters.Count == 0
-                ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n")
-                : HttpResponseExtensions.SendAsync(
-                    context, StatusCodes.Status400BadRequest, "multiple clusters are configured; select one with ?cluster=NAME\n");
+            return HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status400BadRequest, "multiple clusters are configured; select one with ?cluster=NAME\n");
+        }
+
+        if (clusters.Count == 0)
+        {
+            return HttpResponseExtensions.SendClusterNotFoundAsync(context, exporter.Shard, cluster);
         }
 
         var match = clusters[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
@@ -70,8 +73,11 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
                 "invalid since parameter: expected a duration (2h) or a timestamp (2026-03-01T03:00:00Z)\n");
         }
 
-        return HttpResponseExtensions.SendAsync(
-            context, StatusCodes.Status200OK, HttpResponseExtensions.Json, serialize(context.Request.GetQueryValue("cluster"), since));
+        // An empty list would wrongly suggest that nothing has happened in another shard's cluster.
+        var cluster = context.Request.GetQueryValue("cluster");
+        return cluster is not null && !exporter.Shard.Owns(cluster)
+            ? HttpResponseExtensions.SendClusterNotFoundAsync(context, exporter.Shard, cluster)
+            : HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, serialize(cluster, since));
     }
 
     private DateTimeOffset? ParseSince(string text) =>

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
 
@@ -11,6 +12,9 @@ internal interface IExporterStatus
 
     /// <summary>The effective configuration as text, with secrets redacted.</summary>
     string Configuration { get; }
+
+    /// <summary>The shard whose clusters this exporter probes.</summary>
+    ShardConfiguration Shard { get; }
 
     /// <summary>Whether every cluster has been evaluated at least once.</summary>
     bool IsReady { get; }

@@ -43,8 +43,9 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
         if (exporter.FindClusterContext(cluster) is not { } clusterContext
             || exporter.GetClusterReports().FirstOrDefault(r => r.Name == cluster)?.State.FindEndpoint(endpoint) is not { } probed)
         {
-            await SendErrorAsync(
-                context, StatusCodes.Status404NotFound, "cluster or endpoint not found; see /sd/etcd for the available targets");
+            var hint = exporter.Shard.DescribeOtherOwner(context.Request.GetQueryValue("cluster"))
+                ?? "see /sd/etcd for the available targets";
+            await SendErrorAsync(context, StatusCodes.Status404NotFound, $"cluster or endpoint not found; {hint}");
             return;
         }
 

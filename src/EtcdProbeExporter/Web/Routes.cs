@@ -19,7 +19,7 @@ internal sealed class Routes(
     /// </summary>
     public static readonly string[] ReadMethods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
 
-    private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath);
+    private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath) { Shard = exporter.Shard };
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
     private readonly RenderGuard _guard = new(errors);
 
@@ -107,7 +107,7 @@ internal sealed class Routes(
         var page = _guard.RenderReports("/", exporter.GetClusterReports(), reports => _page.Render(reports, cluster, configuration));
         if (page is null)
         {
-            return HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n");
+            return HttpResponseExtensions.SendClusterNotFoundAsync(context, exporter.Shard, cluster);
         }
 
         context.Response.Headers.ContentSecurityPolicy = StatusPageRenderer.ContentSecurityPolicy;

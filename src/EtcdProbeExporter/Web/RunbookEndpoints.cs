@@ -78,15 +78,17 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     {
         var (cluster, endpoint) = (request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
         var reports = exporter.GetClusterReports();
+        var hasSingleCluster = reports.Count == 1 && !exporter.Shard.IsSharded; // Otherwise, the alert may be about another shard's.
         var matches = reports.Where(r => cluster is not null ? r.Name == cluster
-            : reports.Count == 1 || r.State.FindEndpoint(endpoint) is not null).ToList();
+            : hasSingleCluster || r.State.FindEndpoint(endpoint) is not null).ToList();
         if (matches is not [var report])
         {
             List<string> choices = [.. reports.Select(r => r.Name)];
             return new RunbookContext
             {
                 Choices = choices,
-                Notice = choices.Count == 0 ? null
+                Notice = exporter.Shard.DescribeOtherOwner(cluster) is { } owner ? $"The endpoints are not filled in: {owner}."
+                    : choices.Count == 0 ? null
                     : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {RunbookContext.FormatChoices(choices)}).",
             };
         }

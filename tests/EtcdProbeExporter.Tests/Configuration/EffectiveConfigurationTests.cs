@@ -8,6 +8,8 @@ public sealed class EffectiveConfigurationTests
     public void Printed_configuration_includes_the_defaults() =>
         EffectiveConfiguration.Format(TestConfigurationLoader.Load().Configuration!).Should().Be("""
             # --config.auto-reload-interval=30s
+            # --shard=0
+            # --total-shards=1
             # --web.listen-address=:10379
             # --web.systemd-socket=false
             # --web.telemetry-path=/metrics

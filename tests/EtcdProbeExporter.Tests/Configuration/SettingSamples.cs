@@ -43,6 +43,8 @@ internal sealed record SettingSamples(string? Valid, string? OtherValid, string?
         ["journal.max_size"] = new("1MiB", "2GiB", "64"),
         ["disk.path"] = new("/a", "/b", null, ""),
         ["--config.file"] = new(null, null, "/nowhere"),
+        ["--shard"] = new("0", "2", "-1"),
+        ["--total-shards"] = new("1", "2", "0"),
         ["--web.listen-address"] = new(":1", ":2", "nowhere"),
         ["--web.telemetry-path"] = new("/a", "/b", "/"),
         ["--web.route-prefix"] = new("/a", "/b", "/a//b"),

@@ -169,7 +169,9 @@ public sealed class SettingsTests
             var (first, second) = (
                 Flatten(Load((setting, source, SettingSamples.For(setting).Valid!))),
                 Flatten(Load((setting, source, SettingSamples.For(setting).OtherValid!))));
-            return properties.Where(property => first[property] != second[property]);
+
+            // Only one of two shards has the cluster and its properties.
+            return first.Keys.Intersect(second.Keys).Where(property => first[property] != second[property]);
         });
 
         set.Should().BeEquivalentTo(properties);
@@ -215,6 +217,11 @@ public sealed class SettingsTests
         params (Setting Setting, string Source, string Value)[] given)
     {
         List<string> arguments = [.. given.Where(input => input.Source.StartsWith('-')).Select(input => $"{input.Source}={input.Value}")];
+        if (given is [var only] && only.Setting == ShardSettings.Ordinal)
+        {
+            arguments.Add("--total-shards=3"); // The ordinal must be less than the total.
+        }
+
         var variables = given.Where(input => input.Setting.Variables.Contains(input.Source))
             .ToDictionary(input => input.Source, input => input.Value);
         // Settings that come from a flag or an environment variable are removed from the base configuration.
@@ -247,7 +254,7 @@ public sealed class SettingsTests
     private static IEnumerable<KeyValuePair<string, string>> Flatten(string path, object? value) => value switch
     {
         ExporterConfiguration or ClusterConfiguration or TlsConfiguration or AuthConfiguration or ProbeConfiguration or WebConfiguration
-            or LogConfiguration or CheckConfiguration or JournalConfiguration or DiskConfiguration =>
+            or LogConfiguration or CheckConfiguration or JournalConfiguration or DiskConfiguration or ShardConfiguration =>
             value.GetType().GetProperties().SelectMany(property => Flatten($"{path}.{property.Name}", property.GetValue(value))),
         IEnumerable<ClusterConfiguration> clusters => clusters.SelectMany(cluster => Flatten(path, cluster)),
         IEnumerable items and not string => [new(path, string.Join(' ', items.Cast<object>()))],

@@ -22,6 +22,7 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
     private FakeEtcdMember _peer = null!;
     private Task<int> _running = Task.FromResult(0);
     private volatile string _configuration = "";
+    private volatile int _configurationReads;
 
     public async Task InitializeAsync()
     {
@@ -108,6 +109,71 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
         IsDiscovered(await ScrapeUntilAsync(scrape => !ProbesLeases(scrape)), _peer).Should().BeFalse();
     }
 
+    /// <summary>Of three shards, shard 0 owns the name "b", shard 2 owns "a", and shard 1 owns neither.</summary>
+    [Fact]
+    public async Task Shard_without_clusters_is_ready_and_names_the_owner_of_a_cluster()
+    {
+        ConfigureClusters("a", "b");
+        Start(TextWriter.Null, "--shard=1", "--total-shards=3");
+
+        var scrape = await ScrapeUntilAsync(scrape => scrape.Value("etcd_probe_exporter_clusters") == 0);
+
+        scrape.Value("etcd_probe_exporter_shard_ordinal").Should().Be(1);
+        scrape.Value("etcd_probe_exporter_total_shards").Should().Be(3);
+        scrape.Samples("etcd_probe_endpoint_configured").Should().BeEmpty();
+        (await _client.GetStringAsync("/-/ready")).Should().StartWith("ready");
+        (await _client.GetStringAsync("/sd/etcd")).Should().Be("[]");
+        (await _client.GetStringAsync("/api/v1/status")).Should().Contain("\"clusters\": []");
+        (await _client.GetStringAsync("/")).Should()
+            .Contain("This exporter is shard 1 of 3. No clusters are assigned to it.").And.Contain("--shard=1").And.NotContain("All 0");
+        (await _client.GetStringAsync("/runbooks/EtcdNoLeader?cluster=a")).Should().Contain("not filled in: this exporter is shard 1 of 3");
+        foreach (var path in new[] { "/", "/api/v1/health", "/api/v1/incidents", "/api/v1/events", "/etcd/metrics" })
+        {
+            using var response = await _client.GetAsync($"{path}?cluster=a");
+
+            response.StatusCode.Should().Be(HttpStatusCode.NotFound, path);
+            (await response.Content.ReadAsStringAsync()).Should()
+                .EndWith("not found; this exporter is shard 1 of 3, and that cluster name is assigned to shard 2\n", path);
+        }
+    }
+
+    [Fact]
+    public async Task Shard_with_one_cluster_does_not_assume_that_a_request_is_about_it()
+    {
+        ConfigureClusters("a", "b");
+        Start(TextWriter.Null, "--shard=0", "--total-shards=3");
+        await ScrapeUntilAsync(scrape => scrape.Value(Writable, ("etcd_cluster", "b")) == 1);
+
+        using var health = await _client.GetAsync("/api/v1/health");
+
+        health.StatusCode.Should().Be(HttpStatusCode.BadRequest);
+        (await _client.GetStringAsync("/runbooks/EtcdNoLeader")).Should().NotContain(_seed.Address.Label);
+        (await _client.GetStringAsync("/runbooks/EtcdNoLeader?cluster=b")).Should().Contain(_seed.Address.Label);
+    }
+
+    /// <summary>Of three shards, shard 0 owns the names "b" and "c", and shard 2 owns "a" and "e".</summary>
+    [Fact]
+    public async Task File_polling_reloads_a_shard_only_when_its_own_clusters_change()
+    {
+        ConfigureClusters("a", "b");
+        Start(TextWriter.Null, "--shard=0", "--total-shards=3", "--config.auto-reload-interval=1s");
+        await ScrapeUntilAsync(scrape => scrape.Value("etcd_probe_exporter_clusters") == 1);
+
+        ConfigureClusters("a", "b", "e");
+        var reads = _configurationReads;
+        await ScrapeUntilAsync(_ => _configurationReads >= reads + 4);
+        (await _client.GetStringAsync("/api/v1/events")).Should().NotContain("config reloaded");
+
+        ConfigureClusters("a", "b", "c", "e");
+        await ScrapeUntilAsync(scrape => scrape.Value(Writable, ("etcd_cluster", "c")) == 1);
+        reads = _configurationReads;
+        var reloaded = await ScrapeUntilAsync(_ => _configurationReads >= reads + 3);
+
+        reloaded.Value("etcd_probe_exporter_clusters").Should().Be(2);
+        reloaded.Samples(Writable).Should().HaveCount(2);
+        (await _client.GetStringAsync("/api/v1/events")).Should().Contain("config reloaded", Exactly.Once());
+    }
+
     public async Task DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -136,15 +202,24 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
             probe: { interval: 500ms, timeout: {{timeoutSeconds}}s, watch: false, lease: {{(lease ? "true" : "false")}} }
         """;
 
-    private void Start(TextWriter log)
+    private void ConfigureClusters(params string[] names) => _configuration = "clusters:\n" + string.Concat(names.Select(name =>
+        $"- {{ name: {name}, endpoints: {_seed.Address.Label}, probe: {{ interval: 500ms, watch: false, key_prefix: /{name}/ }} }}\n"));
+
+    private string ReadConfiguration(string path)
+    {
+        Interlocked.Increment(ref _configurationReads);
+        return _configuration;
+    }
+
+    private void Start(TextWriter log, params string[] flags)
     {
         using var free = new TcpListener(IPAddress.Loopback, 0);
         free.Start();
         var address = $"{free.LocalEndpoint}";
         free.Stop();
         _client.BaseAddress = new Uri($"http://{address}");
-        var environment = new CliEnvironment(TextWriter.Null, log, _ => null, _ => _configuration);
-        string[] arguments = ["--config.file", "/config.yml", "--web.listen-address", address, "--web.enable-lifecycle"];
+        var environment = new CliEnvironment(TextWriter.Null, log, _ => null, ReadConfiguration);
+        string[] arguments = ["--config.file", "/config.yml", "--web.listen-address", address, "--web.enable-lifecycle", .. flags];
         _running =
             Task.Run(() => CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRunner.RunAsync, environment, _stopping.Token));
     }

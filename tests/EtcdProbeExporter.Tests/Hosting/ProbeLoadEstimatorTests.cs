@@ -24,7 +24,8 @@ public sealed class ProbeLoadEstimatorTests
     public void Overload_warning_states_the_limits_and_the_remedy() =>
         ProbeLoadEstimator.GetOverloadWarning(CreateClusters(3000, TimeSpan.FromSeconds(5)), 2).Should().Be(
         "3000 endpoints require 600 probe rounds per second. One exporter supports up to 1000 endpoints and, with 2 CPUs, "
-        + "300 probe rounds per second. Move some clusters to another exporter or increase --probe.interval. "
+        + "300 probe rounds per second. Spread the clusters over more shards with --shard and --total-shards, "
+        + "or increase --probe.interval. "
         + "Until then, the probe interval is raised to at least 15s");
 
     [Theory]

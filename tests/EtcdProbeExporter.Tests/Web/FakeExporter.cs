@@ -30,6 +30,8 @@ internal sealed class FakeExporter : IExporterStatus
 
     public string Configuration => "clusters: []\n";
 
+    public ShardConfiguration Shard { get; init; } = new();
+
     public bool IsReady => true;
 
     public IReadOnlyList<ClusterReport> GetClusterReports() =>

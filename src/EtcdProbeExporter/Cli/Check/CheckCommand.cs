@@ -15,6 +15,9 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
         By default, check writes one small key per endpoint under /etcd-probe/. Use
         --write none for a read-only check.
 
+        All configured clusters are checked, unless --shard and --total-shards select
+        the clusters of one shard.
+
         Exit codes: 0 healthy, 1 problems found, 2 invalid usage or configuration.
 
         """;
@@ -23,6 +26,11 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
         (loaded, environment, token) =>
         {
             context.Warn(loaded.Warnings);
+            if (loaded.Configuration.Clusters.Count == 0)
+            {
+                return Task.FromResult(context.Fail($"{loaded.Configuration.Shard} has no clusters to check", ExitCode.Usage));
+            }
+
             if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputExplicit: true, Output: CheckOutput.Table })
             {
                 environment.Error.Write(FormatWriteNotice(loaded.Configuration.Clusters));
@@ -34,7 +42,8 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
         cancellationToken);
 
     protected override bool UsesSetting(Setting setting) =>
-        setting is Setting<ClusterConfiguration> || setting.IsCheckOnly || setting == ConfigurationFile.Location;
+        setting is Setting<ClusterConfiguration> || setting.IsCheckOnly || setting == ConfigurationFile.Location
+        || ShardSettings.Group.All.Contains(setting);
 
     /// <summary>
     /// Returns one line for each distinct kind of write that the check will make, as a warning for users who run it against a production
