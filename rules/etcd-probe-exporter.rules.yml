@@ -41,6 +41,65 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+      # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count. The range bridges
+      # restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are expected.
+      - alert: EtcdProbeShardMissing
+        expr: |-
+          label_replace(
+            min by (job, namespace, service, etcd_cluster) (etcd_probe_exporter_total_shards > 1)
+              - count by (job, namespace, service, etcd_cluster) (count_values by (job, namespace, service, etcd_cluster) ("ordinal",
+                (last_over_time(etcd_probe_exporter_shard_ordinal[2m]) and last_over_time(etcd_probe_exporter_total_shards[2m]) > 1)
+                  < on (job, namespace, service, etcd_cluster) group_left () min by (job, namespace, service, etcd_cluster) (etcd_probe_exporter_total_shards > 1)
+              )) > 0,
+            "exporter_namespace", "$1", "namespace", "(.+)"
+          )
+        for: 5m
+        keep_firing_for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd-probe-exporter shards are missing.
+          description: >-
+            Job {{ $labels.job }}{{ with $labels.service }}, service {{ . }}{{ end }}{{ with $labels.exporter_namespace }},
+            namespace {{ . }}{{ end }}: Prometheus has had no metrics from {{ $value }} shard(s) for at least 5 minutes, so their
+            clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that
+            shard or restore its scrape target.
+          runbook_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeShardMissing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeShardMissing{{ end }}
+          dashboard_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+      # The totals also differ during a rolling update that changes the number of shards.
+      - alert: EtcdProbeShardsDisagree
+        expr: |-
+          label_replace(
+            count by (job, namespace, service, etcd_cluster) (count_values by (job, namespace, service, etcd_cluster) ("total", etcd_probe_exporter_total_shards > 1)) > 1,
+            "exporter_namespace", "$1", "namespace", "(.+)"
+          )
+        for: 30m
+        keep_firing_for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd-probe-exporter shards disagree on the number of shards.
+          description: >-
+            Job {{ $labels.job }}{{ with $labels.service }}, service {{ . }}{{ end }}{{ with $labels.exporter_namespace }},
+            namespace {{ . }}{{ end }}: the exporters have used {{ $value }} different values of --total-shards for 30 minutes, so
+            clusters may be probed twice or not at all. Do now: Complete or roll back the rollout, so that all shards run with the
+            same --total-shards.
+          runbook_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeShardsDisagree{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeShardsDisagree{{ end }}
+          dashboard_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
       - alert: EtcdProbeStale
         expr: |-
           max by (job, instance, etcd_cluster, etcd_endpoint, source) (etcd_probe_endpoint_configured)
@@ -193,6 +252,7 @@ groups:
       - alert: EtcdProbeBucketsMissing
         expr: |-
           max by (job, instance, version, revision) (etcd_probe_exporter_build_info) unless on (job, instance) etcd_probe_duration_seconds_bucket{le="+Inf"}
+            unless on (job, instance) etcd_probe_exporter_clusters == 0
         for: 15m
         keep_firing_for: 2m
         labels:

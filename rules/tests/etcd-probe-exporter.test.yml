@@ -189,6 +189,8 @@ tests:
     input_series:
       - series: 'etcd_probe_exporter_build_info{version="1",revision="r",job="any",instance="native:10379"}'
         values: '1x120'
+      - series: 'etcd_probe_exporter_clusters{job="any",instance="native:10379"}'
+        values: '1x120'
       - series: 'etcd_probe_exporter_build_info{version="1",revision="r",job="any",instance="x:10379"}'
         values: '1x120'
       - series: 'etcd_probe_duration_seconds_bucket{operation="put",le="+Inf",job="any",instance="x:10379"}'

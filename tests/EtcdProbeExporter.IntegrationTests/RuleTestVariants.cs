@@ -11,7 +11,8 @@ internal static partial class RuleTestVariants
     private const string ReplicaLabel = "prometheus_replica";
 
     /// <summary>Alerts that fire because a series is missing.</summary>
-    private static readonly HashSet<string> AbsenceAlerts = ["EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeBucketsMissing"];
+    private static readonly HashSet<string> AbsenceAlerts =
+        ["EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeBucketsMissing", "EtcdProbeShardMissing"];
 
     /// <summary>Alerts that still fire, or fire sooner, when the given metric is missing.</summary>
     private static readonly HashSet<(string Alert, string Metric)> AlertsAffectedByMissingMetric =

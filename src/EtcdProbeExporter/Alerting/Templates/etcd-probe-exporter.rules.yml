@@ -35,6 +35,48 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
+      # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count. The range bridges
+      # restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are expected.
+      - alert: EtcdProbeShardMissing
+        expr: |-
+          label_replace(
+            min by (${shard_labels}) (etcd_probe_exporter_total_shards > 1)
+              - count by (${shard_labels}) (count_values by (${shard_labels}) ("ordinal",
+                (last_over_time(etcd_probe_exporter_shard_ordinal[2m]) and last_over_time(etcd_probe_exporter_total_shards[2m]) > 1)
+                  < on (${shard_labels}) group_left () min by (${shard_labels}) (etcd_probe_exporter_total_shards > 1)
+              )) > 0,
+            ${keep_namespace}
+          )
+        for: 5m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd-probe-exporter shards are missing.
+          description: >-
+            ${shards}: Prometheus has had no metrics from {{ $value }} shard(s) for at least ${for}, so their clusters are not monitored.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-overview
+      # The totals also differ during a rolling update that changes the number of shards.
+      - alert: EtcdProbeShardsDisagree
+        expr: |-
+          label_replace(
+            count by (${shard_labels}) (count_values by (${shard_labels}) ("total", etcd_probe_exporter_total_shards > 1)) > 1,
+            ${keep_namespace}
+          )
+        for: 30m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd-probe-exporter shards disagree on the number of shards.
+          description: >-
+            ${shards}: the exporters have used {{ $value }} different values of --total-shards for ${for}, so clusters may be probed twice or not
+            at all.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-overview
       - alert: EtcdProbeStale
         expr: |-
           max by (${series_labels}, source) (etcd_probe_endpoint_configured)
@@ -146,9 +188,11 @@ groups:
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       ## Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
+      ## A shard without clusters has no probe histograms.
       - alert: EtcdProbeBucketsMissing
         expr: |-
           max by (job, instance, version, revision) (etcd_probe_exporter_build_info) unless on (job, instance) etcd_probe_duration_seconds_bucket{le="+Inf"}
+            unless on (job, instance) etcd_probe_exporter_clusters == 0
         for: 15m
         keep_firing_for: ${keep_firing_for}
         labels:

@@ -137,6 +137,10 @@ EtcdProbeExporterIsolated:
   otherwise: "Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not restart etcd because of this alert."
 EtcdProbeInternalError:
   otherwise: "Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
+EtcdProbeShardMissing:
+  otherwise: "Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
+EtcdProbeShardsDisagree:
+  otherwise: "Complete or roll back the rollout, so that all shards run with the same --total-shards."
 EtcdProbeSlowWrites:
   slow_no_more: "Wait. Writes through {endpoint} are completing in time again."
   part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."

@@ -13,6 +13,18 @@
 series_labels: job, instance, etcd_cluster, etcd_endpoint
 alert_labels: etcd_cluster, etcd_endpoint, etcd_member, node
 
+# The labels that identify one set of shards. All releases of the Helm chart share a job, so the Prometheus Operator's namespace and service
+# labels are needed too. The exporter's own series have no etcd_cluster label, but listing it adds the other cluster_labels.
+shard_labels: job, namespace, service, etcd_cluster
+
+# Arguments for label_replace. The Helm chart overwrites the namespace label of every alert, and a rule fails if two of its alerts end up with
+# the same labels.
+keep_namespace: '"exporter_namespace", "$1", "namespace", "(.+)"'
+
+# The subject of a description about a set of shards.
+shards: >-
+  Job {{ $labels.job }}{{ with $labels.service }}, service {{ . }}{{ end }}{{ with $labels.exporter_namespace }}, namespace {{ . }}{{ end }}
+
 # Adds the etcd_member and node labels to an endpoint's series. Series can be duplicated when two Prometheus servers are queried as one, and
 # duplicates on the "one" side of a join fail the whole rule. That side must therefore always be aggregated first.
 join_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info'
