@@ -68,6 +68,36 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         await cluster.WaitForAsync("/api/v1/namespaces/names/pods", pods => pods.Count == releases.Length, "every release has a pod");
     }
 
+    /// <summary>The release has the longest name that Helm allows. Helm 4 uses server-side apply.</summary>
+    [KubernetesFact]
+    public async Task Deployment_upgrades_to_shards_with_one_pod_and_journal_each_and_scales_up()
+    {
+        var release = new string('a', 53);
+        await cluster.CreateNamespaceAsync("shards", "restricted");
+        await HelmAsync(
+            "shards", "install", release, Chart, Registry, NoMonitoring, "--server-side=true", "--set=journal.enabled=true",
+            """--set-json=config={"clusters":[{"name":"a","endpoints":"a:2379"},{"name":"b","endpoints":"b:2379"}]}""");
+        await cluster.WaitForPodAsync("shards", "etcd-probe-exporter");
+
+        foreach (var shards in new[] { 3, 4 })
+        {
+            await HelmAsync("shards", "upgrade", release, Chart, "--reuse-values", "--server-side=true", $"--set=shards={shards}");
+
+            // No pod ever becomes ready here, so all of them appear only with the Parallel policy.
+            var pods = await cluster.WaitForAsync(
+                "/api/v1/namespaces/shards/pods",
+                pods => pods.Count == shards && pods.TrueForAll(pod => pod["spec"]!["subdomain"] is not null),
+                $"{shards} shards are the only pods");
+            pods[^1]["spec"]!.ToJsonString().Should().Contain($"--total-shards={shards}").And
+                .Contain($"\"claimName\":\"journal-{pods[^1]["metadata"]!["name"]}\"");
+            var discovery = (await cluster.ListAsync("/apis/monitoring.coreos.com/v1alpha1/namespaces/shards/scrapeconfigs")).Single();
+            discovery["spec"]!["httpSDConfigs"]!.AsArray().Select(config => $"{config!["url"]}").Should().Equal(
+                pods.Select(pod => $"http://{pod["spec"]!["hostname"]}.{pod["spec"]!["subdomain"]}.shards.svc:10379/sd/etcd"));
+        }
+
+        await UninstallAsync("shards", release);
+    }
+
     /// <summary>This also proves that Pod Security admission is active in the other tests.</summary>
     [KubernetesFact]
     public async Task Label_from_the_installation_notes_lets_the_DaemonSet_create_pods()
@@ -143,7 +173,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         var identities = new List<string>();
         foreach (var (api, types) in new[]
         {
-            ("api/v1", "services configmaps"), ("apis/apps/v1", "daemonsets deployments"),
+            ("api/v1", "services configmaps"), ("apis/apps/v1", "daemonsets deployments statefulsets"),
             ("apis/monitoring.coreos.com/v1", "prometheusrules servicemonitors"),
             ("apis/monitoring.coreos.com/v1alpha1", "scrapeconfigs alertmanagerconfigs"),
         })

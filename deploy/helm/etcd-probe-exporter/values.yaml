@@ -99,9 +99,13 @@ commonAnnotations: {}
 
 # Number of replicas (Deployment only). Each replica probes etcd independently.
 replicas: 1
-# Annotations of the Deployment or DaemonSet.
+# Number of shards that config.clusters is divided among. Above 1, a StatefulSet with one pod per shard replaces the Deployment, and the other
+# "Deployment only" values apply to it. The Service and the Ingress then lead to an arbitrary shard. Each shard gets its own journal claim,
+# which outlives the release. Kubernetes rejects later changes to journal.enabled, size and storageClass until the StatefulSet is deleted.
+shards: 1
+# Annotations of the Deployment, StatefulSet or DaemonSet.
 annotations: {}
-# The DaemonSet's updateStrategy or the Deployment's strategy.
+# The updateStrategy of the DaemonSet or StatefulSet, or the Deployment's strategy.
 updateStrategy: {}
 revisionHistoryLimit: null
 # Deployment only. Fields of a PodDisruptionBudget, such as {maxUnavailable: 1}.

@@ -13,6 +13,20 @@ A template that answers a question returns "true" or nothing.
 {{- if and (include "exporter.enabled" .) (ne .Values.etcd.distribution "kubeadm-sidecar") }}true{{ end }}
 {{- end }}
 
+{{- define "exporter.isSharded" -}}
+{{- if and (include "exporter.hasPods" .) (gt (int .Values.shards) 1) }}true{{ end }}
+{{- end }}
+
+{{- /*
+The name of the StatefulSet and of its headless Service. It has at most 52 characters, because each pod gets a controller-revision-hash label
+that appends up to 11 more, and a label value is limited to 63.
+*/}}
+{{- define "exporter.shardsName" -}}
+{{- $name := include "exporter.fullname" . }}
+{{- if gt (len $name) 46 }}{{ $name = printf "%s-%s" (trunc 37 $name | trimSuffix "-") (sha256sum $name | trunc 8) }}{{ end }}
+{{- $name }}-shard
+{{- end }}
+
 {{- define "exporter.name" -}}
 {{- default .Chart.Name .Values.nameOverride | trunc 63 | trimSuffix "-" }}
 {{- end }}

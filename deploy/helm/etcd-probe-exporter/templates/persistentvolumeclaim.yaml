@@ -1,5 +1,5 @@
 {{- $journal := default dict .Values.journal }}
-{{- if and (include "exporter.hasPods" .) (not .Values.etcd.distribution) $journal.enabled (not $journal.existingClaim) }}
+{{- if and (include "exporter.hasPods" .) (not .Values.etcd.distribution) (not (include "exporter.isSharded" .)) $journal.enabled (not $journal.existingClaim) }}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {{- include "exporter.metadata" (dict "root" . "name" (print (include "exporter.fullname" .) "-journal")) | nindent 2 }}

@@ -1,6 +1,14 @@
 {{- if and (include "exporter.enabled" .) .Values.scrapeConfig.enabled }}
 {{- $values := .Values.scrapeConfig }}
 {{- $credentials := include "exporter.scrapeCredentials" . }}
+{{- $domain := printf "%s.svc" (include "exporter.namespace" .) }}
+{{- $addresses := list (printf "%s.%s:%s" (include "exporter.fullname" .) $domain (include "exporter.servicePort" .)) }}
+{{- if include "exporter.isSharded" . }}
+  {{- /* A shard lists and proxies only the members of its own clusters, so Prometheus must query each pod. */}}
+  {{- $name := include "exporter.shardsName" . }}
+  {{- $addresses = list }}
+  {{- range until (int .Values.shards) }}{{ $addresses = append $addresses (printf "%s-%d.%s.%s:10379" $name . $name $domain) }}{{ end }}
+{{- end }}
 apiVersion: monitoring.coreos.com/v1alpha1
 kind: ScrapeConfig
 metadata: {{- include "exporter.operatorMetadata" (list . $values) | nindent 2 }}
@@ -11,8 +19,10 @@ spec:
   {{- end }}
   {{- with $credentials }}{{ nindent 2 . }}{{ end }}
   httpSDConfigs:
-    - url: {{ include "exporter.scheme" . }}://{{ include "exporter.fullname" . }}.{{ include "exporter.namespace" . }}.svc:{{ include "exporter.servicePort" . }}/sd/etcd
+    {{- range $addresses }}
+    - url: {{ include "exporter.scheme" $ }}://{{ . }}/sd/etcd
       {{- with $credentials }}{{ nindent 6 . }}{{ end }}
+    {{- end }}
   relabelings:
     - { action: replace, targetLabel: job, replacement: kv-members }
     {{- if has .Values.etcd.distribution (list "k3s" "rke2") }}

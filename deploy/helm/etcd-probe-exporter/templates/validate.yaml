@@ -28,6 +28,20 @@
   {{- range $name, $value := $values }}{{ if $value }}{{ fail (printf "%s has no effect %s" $name $reason) }}{{ end }}{{ end }}
 {{- end }}
 
+{{- if gt (int .Values.shards) 1 }}
+  {{- if $etcd.distribution }}
+    {{- fail (printf "shards cannot be combined with etcd.distribution=%s, which probes one cluster from its own nodes" $etcd.distribution) }}
+  {{- else if not $config.clusters }}
+    {{- fail "shards requires config.clusters, because whole clusters are assigned to shards" }}
+  {{- else if ne (int .Values.replicas) 1 }}
+    {{- fail "shards requires replicas=1, because each shard is one pod. For redundancy, install a second release" }}
+  {{- else if $journal.existingClaim }}
+    {{- fail "shards cannot be combined with journal.existingClaim, because each shard needs its own journal" }}
+  {{- else if (.Values.disk).volume }}
+    {{- fail "shards cannot be combined with disk.volume, because a shard does not run on the disks of its clusters" }}
+  {{- end }}
+{{- end }}
+
 {{- if and (.Values.ingress).enabled (not .Values.ingress.hosts) }}{{ fail "ingress.enabled requires ingress.hosts" }}{{ end }}
 {{- range $name, $monitor := pick .Values.AsMap "serviceMonitor" "scrapeConfig" }}
   {{- if and $monitor.enabled $monitor.scrapeTimeout }}
@@ -57,7 +71,8 @@
 {{- range .Values.extraArgs }}
   {{- with regexFind "^--[^= ]+" . }}
     {{- if not (hasKey $catalog.overrides .) }}{{ fail (printf "extraArgs: %s is not a flag of the exporter" .) }}{{ end }}
-    {{- if or (eq . "--config.file") (and (eq . "--web.config.file") (include "exporter.webConfig" $)) }}
+    {{- $setByShards := and (has . (list "--shard" "--total-shards")) (include "exporter.isSharded" $) }}
+    {{- if or $setByShards (eq . "--config.file") (and (eq . "--web.config.file") (include "exporter.webConfig" $)) }}
       {{- fail (printf "extraArgs: the chart already sets %s" .) }}
     {{- end }}
     {{- $overridden = append $overridden (get $catalog.overrides .) }}

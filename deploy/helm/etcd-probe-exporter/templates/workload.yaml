@@ -1,6 +1,7 @@
 {{- if include "exporter.hasPods" . }}
 {{- $node := include "exporter.node" . | fromYaml }}
 {{- $name := include "exporter.fullname" . }}
+{{- $sharded := include "exporter.isSharded" . }}
 {{- $journal := default dict .Values.journal }}
 {{- $web := default dict .Values.web }}
 
@@ -28,6 +29,9 @@
   {{- $source := dict "persistentVolumeClaim" (dict "claimName" (default (print $name "-journal") $journal.existingClaim)) }}
   {{- if $node }}
     {{- $source = dict "hostPath" (dict "path" (default "/var/lib/etcd-probe-exporter" $journal.hostPath) "type" "DirectoryOrCreate") }}
+  {{- else if $sharded }}
+    {{- /* The StatefulSet adds the volume from its claim template. */}}
+    {{- $source = dict }}
   {{- end }}
   {{- $volumes = append $volumes (dict "name" "journal" "mountPath" "/journal" "source" $source "writable" true) }}
 {{- end }}
@@ -62,18 +66,34 @@
   {{- $_ := set $podContext "fsGroup" 1654 }}
 {{- end }}
 apiVersion: apps/v1
-kind: {{ if $node }}DaemonSet{{ else }}Deployment{{ end }}
-metadata: {{- include "exporter.metadata" (dict "root" . "annotations" .Values.annotations) | nindent 2 }}
+kind: {{ if $node }}DaemonSet{{ else if $sharded }}StatefulSet{{ else }}Deployment{{ end }}
+{{- $workloadName := ternary $name (include "exporter.shardsName" .) (empty $sharded) }}
+metadata: {{- include "exporter.metadata" (dict "root" . "name" $workloadName "annotations" .Values.annotations) | nindent 2 }}
 spec:
-  {{- if not $node }}
+  {{- if $sharded }}
+  replicas: {{ int .Values.shards }}
+  serviceName: {{ quote $workloadName }}
+  podManagementPolicy: Parallel # the shards are independent, so one that cannot start must not block the others
+  {{- if $journal.enabled }}
+  volumeClaimTemplates:
+    - metadata: { name: journal }
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $journal.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: { storage: {{ default "1Gi" $journal.size | quote }} }
+  {{- end }}
+  {{- else if not $node }}
   replicas: {{ .Values.replicas }}
   {{- end }}
   {{- if not (kindIs "invalid" .Values.revisionHistoryLimit) }}
   revisionHistoryLimit: {{ .Values.revisionHistoryLimit }}
   {{- end }}
   {{- if .Values.updateStrategy }}
-  {{ if $node }}updateStrategy{{ else }}strategy{{ end }}: {{- toYaml .Values.updateStrategy | nindent 4 }}
-  {{- else if and $journal.enabled (not $node) }}
+  {{ if or $node $sharded }}updateStrategy{{ else }}strategy{{ end }}: {{- toYaml .Values.updateStrategy | nindent 4 }}
+  {{- else if and $journal.enabled (not $node) (not $sharded) }}
   # The old pod must release the volume first. Server-side apply cannot change an existing Deployment to Recreate.
   strategy:
     rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
@@ -137,15 +157,22 @@ spec:
             {{- if $node }}
             - --endpoints=https://[$(HOST_IP)]:2379 # the brackets allow an IPv6 address
             {{- end }}
+            {{- if $sharded }}
+            - --shard=$(POD_NAME) # the apps.kubernetes.io/pod-index label would require Kubernetes 1.28
+            - --total-shards={{ int .Values.shards }}
+            {{- end }}
             {{- if include "exporter.webConfig" . }}
             - --web.config.file=/web-config/web.yml
             {{- end }}
             {{- with .Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- if or $node .Values.extraEnv }}
+          {{- if or $node $sharded .Values.extraEnv }}
           env:
             {{- if $node }}
             - name: HOST_IP
               valueFrom: { fieldRef: { fieldPath: status.hostIP } }
+            {{- else if $sharded }}
+            - name: POD_NAME
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
             {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- end }}
@@ -168,8 +195,10 @@ spec:
         {{- with .Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         {{- range $volumes }}
+        {{- if .source }}
         - name: {{ quote .name }}
           {{- toYaml .source | nindent 10 }}
+        {{- end }}
         {{- end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
 {{- end }}
