@@ -2,13 +2,14 @@
 # Benchmarks the native binary: first microbenchmarks, then an end-to-end run against three etcd members, compared with earlier
 # revisions and optionally another prober. Run it on an idle machine. Results are in docs/performance.md.
 #   ./eng/benchmark.sh [REVISION...]    measure the working tree and each listed revision
-# BENCHMARK_FLEETS   ENDPOINTS:INTERVAL pairs (default: "3:1s 9:100ms 300:1s")
+# BENCHMARK_FLEETS   ENDPOINTS:INTERVAL pairs (default: "3:5s 9:100ms 300:1s"; 3:5s is the default deployment)
+# BENCHMARK_FROZEN   number of three-member clusters that each get one member frozen (default: 333; 0 skips this case)
 # BENCHMARK_MEMBERS  endpoints per cluster; when set, only the exporter is measured (default: one cluster)
 # BENCHMARK_SILENT   number of endpoints to blackhole in a second measurement (default: none; requires root)
 # BENCHMARK_TURNS    number of runs per binary (default: 3)
 # BENCHMARK_SECONDS  duration of the latency and CPU measurement in each run (default: 20)
 # BENCHMARK_FLAGS    additional exporter flags (default: none)
-# ETCD_PROBE_PEER    path of another prober with the flags and output that Comparison.cs expects (default: none)
+# ETCD_PROBE_PEER    path of another prober with the flags and output that ComparisonBenchmark.cs expects (default: none)
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -41,7 +42,13 @@ benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net10.0/EtcdProb
 log_step "microbenchmarks"
 (cd "$work" && dotnet "$benchmarks" parts --filter "*" --inProcess --join | sed -n '/^| /p')
 
-for fleet in ${BENCHMARK_FLEETS:-3:1s 9:100ms 300:1s}; do
+for fleet in ${BENCHMARK_FLEETS-3:5s 9:100ms 300:1s}; do
   log_step "end-to-end benchmark: $fleet"
   TMPDIR=$work dotnet "$benchmarks" whole "${fleet%%:*}" "${fleet##*:}" "${exporters[@]}"
 done
+
+frozen=${BENCHMARK_FROZEN:-333}
+if [ "$frozen" != 0 ]; then
+  log_step "mass failure benchmark: $frozen clusters"
+  TMPDIR=$work dotnet "$benchmarks" frozen "$frozen" "${exporters[@]}"
+fi

@@ -57,6 +57,24 @@ internal sealed class BenchmarkCluster : IAsyncDisposable
         return fleet;
     }
 
+    /// <summary>Returns the endpoints that a member (0 to 2) serves.</summary>
+    public IEnumerable<string> GetEndpoints(int member) => Endpoints.Where((_, i) => i % 3 == member);
+
+    /// <summary>Formats a configuration file that divides the endpoints into clusters.</summary>
+    public string FormatConfiguration(int membersPerCluster) => "clusters:\n" + string.Concat(Endpoints.Chunk(membersPerCluster).Select(
+        (members, i) => FormatInvariant(
+            $"  - {{ name: c{i}, endpoints: [{string.Join(", ", members)}], probe: {{ key_prefix: /c{i}/ }} }}\n")));
+
+    /// <summary>Returns the index of a member that is not the leader.</summary>
+    public async Task<int> FindFollowerAsync()
+    {
+        using var http = new HttpClient();
+        var metrics = await http.GetStringAsync(new Uri($"http://{Endpoints[0]}/metrics"));
+        return metrics.Contains("\netcd_server_is_leader 1", StringComparison.Ordinal) ? 1 : 0;
+    }
+
+    public Task SignalAsync(int member, string signal) => _members[member].SignalAsync(signal);
+
     /// <summary>Drops all packets sent to the first <paramref name="endpoints"/> endpoints. Requires root and nftables.</summary>
     public Task BlackholeAsync(int endpoints) => RunningProcess.RunAsync("nft",
     [

@@ -19,6 +19,8 @@ internal sealed record BenchmarkResult(
         ("scheduler lag p99, ms", f => f.LagP99),
         ("skipped ticks", f => f.SkippedTicks),
         ("CPU per interval, ms", f => f.CpuPerInterval),
+        ("CPU, millicores", f => f.Millicores),
+        ("context switches per second", f => f.ContextSwitches),
         ("memory, MB", f => f.Memory),
         ("memory after 30 scrapes, MB", f => f.MemoryAfterScrapes ?? f.Memory),
         ("CPU per series (text), µs", f => f.CpuPerTextSeries),
@@ -30,6 +32,10 @@ internal sealed record BenchmarkResult(
     public double? ClusterPutP50 { get; init; }
 
     public double? SkippedTicks { get; init; }
+
+    public double? Millicores { get; init; }
+
+    public double? ContextSwitches { get; init; }
 
     public double? MemoryAfterScrapes { get; init; }
 

@@ -19,13 +19,10 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
     private const string DurationMetric = "etcd_probe_duration_seconds";
 
     private static readonly TimeSpan WarmUpDuration = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan MeasurementDuration = TimeSpan.FromSeconds(GetIntVariable("BENCHMARK_SECONDS", 20));
-    private static readonly int RunCount = GetIntVariable("BENCHMARK_TURNS", 3);
-    private static readonly int MembersPerCluster = GetIntVariable("BENCHMARK_MEMBERS", 0);
-    private static readonly int UnresponsiveEndpointCount = GetIntVariable("BENCHMARK_SILENT", 0);
-
-    private static readonly string[] ExtraFlags =
-        (Environment.GetEnvironmentVariable("BENCHMARK_FLAGS") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private static readonly TimeSpan MeasurementDuration = BenchmarkSettings.MeasurementDuration;
+    private static readonly int RunCount = BenchmarkSettings.RunCount;
+    private static readonly int MembersPerCluster = BenchmarkSettings.MembersPerCluster;
+    private static readonly int UnresponsiveEndpointCount = BenchmarkSettings.UnresponsiveEndpointCount;
 
     private string _lastScrape = ""; // The baselines serve the same series as the last exporter.
 
@@ -86,12 +83,12 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
     {
         var port = Ports.Next();
         var timeout = TimeSpan.FromSeconds(Math.Min(5, interval.TotalSeconds * 10)); // The timeout is at most ten intervals.
-        await using var file = new ConfigurationFile(MembersPerCluster == 0 ? "" : FormatConfiguration(fleet.Endpoints));
+        await using var file = new ConfigurationFile(MembersPerCluster == 0 ? "" : fleet.FormatConfiguration(MembersPerCluster));
         await using var process = RunningProcess.Start(binary,
         [
             MembersPerCluster == 0 ? $"--endpoints={string.Join(',', fleet.Endpoints)}" : $"--config.file={file.Path}",
             "--probe.interval", FormatDuration(interval), "--probe.timeout", FormatDuration(timeout),
-            "--log.level", "error", "--web.listen-address", Invariant($"127.0.0.1:{port}"), .. ExtraFlags,
+            "--log.level", "error", "--web.listen-address", Invariant($"127.0.0.1:{port}"), .. BenchmarkSettings.ExtraFlags,
         ]);
         using var exporter = new ScrapedProcess(process.Id, port);
         await exporter.WaitUntilReadyAsync();
@@ -103,9 +100,7 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
         // Like the Go prober, the exporter gets no requests during the measurement. The first protobuf scrape takes longer than later ones,
         // so scrape twice.
         var first = await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat, times: 2);
-        var before = exporter.CpuTime;
-        await Task.Delay(MeasurementDuration);
-        var backgroundCpu = (exporter.CpuTime - before) / MeasurementDuration;
+        var (backgroundCpu, contextSwitches) = await ProcessUsage.MeasureAsync(process.Id, MeasurementDuration);
         var second = await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat);
 
         var delta = new ScrapeDelta(ScrapedProcess.Decompress(first), ScrapedProcess.Decompress(second));
@@ -121,6 +116,8 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
         {
             StatusP50 = delta.GetQuantile(0.5, DurationMetric, "status"),
             ClusterPutP50 = delta.GetQuantile(0.5, "etcd_probe_cluster_duration_seconds", "put"),
+            Millicores = 1000 * backgroundCpu,
+            ContextSwitches = contextSwitches,
             SkippedTicks = delta.GetIncrease("etcd_probe_skipped_total"),
             MemoryAfterScrapes = memoryAfterScrapes,
             CpuPerTextSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.TextFormat, SeriesCount, backgroundCpu),
@@ -130,12 +127,15 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
 
     private async Task<BenchmarkResult> MeasureGoProberAsync(string goProber)
     {
-        using var json = JsonDocument.Parse(await RunningProcess.RunAsync(goProber,
+        await using var process = RunningProcess.Start(goProber,
         [
             "-eps", string.Join(',', fleet.Endpoints), "-i", FormatDuration(interval), "-w", FormatDuration(WarmUpDuration), "-d",
             FormatDuration(MeasurementDuration),
             "-ops", "put,get,get_local,status,members", "-watch",
-        ]));
+        ]);
+        await Task.Delay(WarmUpDuration);
+        var usage = await ProcessUsage.MeasureAsync(process.Id, MeasurementDuration - TimeSpan.FromSeconds(1)); // Ends before the process.
+        using var json = JsonDocument.Parse(await WaitForResultAsync(process));
         return new BenchmarkResult(
             ReadInThousands("us_per_round"),
             ReadInThousands("rss_kb"),
@@ -146,6 +146,8 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
             ReadInThousands("put", "lag_p99"))
         {
             StatusP50 = ReadInThousands("status", "call_p50"),
+            Millicores = 1000 * usage.Cores,
+            ContextSwitches = usage.ContextSwitches,
         };
 
         double ReadInThousands(params string[] path) =>
@@ -159,9 +161,7 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
             new ConfigurationFile(string.Join('\n', ExpositionText.Parse(_lastScrape).Families.SelectMany(FormatSeriesLines)));
         await using var process =
             RunningProcess.Start(baseline, [.. GetBaselineArguments("packaged"), "keep", series.Path, Invariant($"{port}")]);
-        var result = ParseResult(await Condition.EventuallyAsync(
-            () => Task.FromResult(process.Output), output => output.EndsWith('\n'), MeasurementDuration * 6,
-            "the baseline prints its measurements"));
+        var result = ParseResult(await WaitForResultAsync(process));
         using var libraries = new ScrapedProcess(process.Id, port);
         await libraries.ScrapeAsync(ScrapedProcess.TextFormat, ScrapeCount);
         return result with
@@ -186,6 +186,9 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
         };
     }
 
+    private static Task<string> WaitForResultAsync(RunningProcess process) => Condition.EventuallyAsync(
+        () => Task.FromResult(process.Output), output => output.EndsWith('\n'), MeasurementDuration * 6, "the prober prints its results");
+
     private string[] GetBaselineArguments(string client) =>
         [client, string.Join(',', fleet.Endpoints), Invariant($"{interval.TotalSeconds}"),
             Invariant($"{MeasurementDuration.TotalSeconds}")];
@@ -196,10 +199,6 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
         var all = Array.ConvertAll(output.Split(' '), figure => double.Parse(figure, CultureInfo.InvariantCulture));
         return new BenchmarkResult(all[0], all[1], all[2], all[3], all[4], all[5], all[6]);
     }
-
-    private static string FormatConfiguration(IReadOnlyList<string> endpoints) =>
-        "clusters:\n" + string.Concat(endpoints.Chunk(MembersPerCluster).Select(
-        (members, i) => Invariant($"  - {{ name: c{i}, endpoints: [{string.Join(", ", members)}], probe: {{ key_prefix: /c{i}/ }} }}\n")));
 
     /// <summary>Formats one line per series. All buckets of a histogram count as one series.</summary>
     private static IEnumerable<string> FormatSeriesLines(ExpositionText.Family family) => family.Samples
@@ -213,7 +212,4 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
             string.Join('|', series.Select(sample => sample.Labels.GetValueOrDefault("le")).Where(le => le is not (null or "+Inf")))));
 
     private static string FormatDuration(TimeSpan time) => Invariant($"{time.TotalMilliseconds}ms");
-
-    private static int GetIntVariable(string variable, int defaultValue) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : defaultValue;
 }

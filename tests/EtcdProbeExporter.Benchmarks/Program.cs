@@ -4,7 +4,7 @@ using EtcdProbeExporter.Benchmarks;
 using EtcdProbeExporter.Configuration;
 
 // "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober and the baselines if they are
-// specified.
+// specified. "frozen" measures the exporter while one member of every cluster is frozen.
 switch (args)
 {
     case ["parts", .. var rest]:
@@ -15,14 +15,20 @@ switch (args)
         && PrometheusDuration.Parse(interval) is (var probeInterval, null):
         await using (var fleet = await BenchmarkCluster.StartAsync(count))
         {
-            await new ComparisonBenchmark(fleet, probeInterval)
-                .RunAsync(exporters, GetPathVariable("ETCD_PROBE_PEER"), GetPathVariable("BENCHMARK_BASELINE"));
+            await new ComparisonBenchmark(fleet, probeInterval).RunAsync(exporters, BenchmarkSettings.GoProber, BenchmarkSettings.Baseline);
+        }
+
+        return 0;
+    case ["frozen", var clusters, .. var exporters]
+        when int.TryParse(clusters, CultureInfo.InvariantCulture, out var count) && count > 0 && exporters.Length > 0:
+        await using (var fleet = await BenchmarkCluster.StartAsync(count * 3))
+        {
+            await new MassFailureBenchmark(fleet).RunAsync(exporters);
         }
 
         return 0;
     default:
-        await Console.Error.WriteLineAsync("usage: benchmarks parts [BenchmarkDotNet flags] | whole ENDPOINTS INTERVAL EXPORTER…");
+        await Console.Error.WriteLineAsync(
+            "usage: benchmarks parts [BenchmarkDotNet flags] | whole ENDPOINTS INTERVAL EXPORTER… | frozen CLUSTERS EXPORTER…");
         return 2;
 }
-
-static string? GetPathVariable(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } path ? path : null;

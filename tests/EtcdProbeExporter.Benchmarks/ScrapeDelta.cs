@@ -10,7 +10,18 @@ internal sealed class ScrapeDelta(Stream first, Stream second)
     private readonly ILookup<string, Metric> _before = Read(first);
     private readonly ILookup<string, Metric> _after = Read(second);
 
-    public double GetIncrease(string counter) => _after[counter].Sum(m => m.Counter.Value) - _before[counter].Sum(m => m.Counter.Value);
+    /// <summary>Returns the total increase of a counter's series, or of those that have the given label.</summary>
+    public double GetIncrease(string counter, (string Name, string Value)? label = null)
+    {
+        return Sum(_after) - Sum(_before);
+
+        double Sum(ILookup<string, Metric> scrape) =>
+            scrape[counter].Where(m => label is null || m.Label.Any(l => (l.Name, l.Value) == label)).Sum(m => m.Counter.Value);
+    }
+
+    /// <summary>Returns the labels of each series of a gauge that is nonzero in the second scrape.</summary>
+    public IEnumerable<Dictionary<string, string>> GetActiveSeries(string gauge) =>
+        _after[gauge].Where(m => m.Gauge.Value != 0).Select(m => m.Label.ToDictionary(l => l.Name, l => l.Value));
 
     /// <summary>
     /// Returns a quantile in milliseconds across all series of a native histogram. Buckets are 9% wide, and values are interpolated

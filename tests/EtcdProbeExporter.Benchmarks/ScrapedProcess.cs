@@ -11,16 +11,13 @@ internal sealed class ScrapedProcess(int processId, int port) : IDisposable
     public const string TextFormat = "application/openmetrics-text;version=1.0.0";
     public const string ProtobufFormat = ProtobufWriter.ContentType;
 
-    /// <summary>
-    /// The number of series to scrape per measurement. The kernel reports CPU time in 10 ms steps, and this many series take about 50
-    /// steps.
-    /// </summary>
+    /// <summary>The number of series to scrape per measurement, which takes about half a second of CPU time.</summary>
     private const int SeriesPerMeasurement = 2_000_000;
 
     private readonly Process _process = Process.GetProcessById(processId);
     private readonly HttpClient _http = new() { BaseAddress = new UriBuilder("http", "127.0.0.1", port).Uri };
 
-    public TimeSpan CpuTime => RefreshedProcess.TotalProcessorTime;
+    public TimeSpan CpuTime => ProcessUsage.GetCpuTime(processId);
 
     /// <summary>The resident memory in thousands of KiB, the unit that the Go prober uses.</summary>
     public double Memory => RefreshedProcess.WorkingSet64 / 1024 / 1000.0;
