@@ -5,6 +5,10 @@ namespace EtcdProbeExporter.Common;
 /// sleeping thread sends heartbeats, and a late heartbeat indicates a pause. An overdue heartbeat also counts, so the first thread to wake
 /// up after a pause already sees it. This class is thread-safe.
 /// </summary>
+/// <remarks>
+/// Regular heartbeats are needed only while a probe is in flight. Otherwise, the thread sleeps until the next timer is due, and a pause
+/// that ends before then has delayed nothing.
+/// </remarks>
 /// <param name="getPendingWorkItems">Returns the thread pool's queue length. If it is null, no backlog is detected.</param>
 /// <param name="getThrottledTime">Returns the total CPU throttling time. If it is null, no throttling is detected.</param>
 internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWorkItems = null, Func<TimeSpan?>? getThrottledTime = null)
@@ -20,7 +24,10 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     private readonly Lock _lock = new();
     private readonly Queue<(Instant From, Instant To)> _pauses = new();
     private TimeSpan _totalPaused;
-    private Instant? _lastHeartbeatAt;
+    private Instant _lastHeartbeatAt;
+    private Instant? _heartbeatDueAt; // Null until the first heartbeat.
+    private volatile bool _wasBacklogged;
+    private int _probesInFlight;
 
     /// <summary>Tracks pauses caused by the CPU limit, which are too short to be detected by heartbeats.</summary>
     public CpuThrottlingTracker Throttling { get; } = new(time, getThrottledTime ?? (static () => null));
@@ -31,9 +38,46 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     /// </summary>
     public bool IsBacklogged => getPendingWorkItems is not null && getPendingWorkItems() > BacklogThreshold;
 
+    /// <summary>Whether a heartbeat must be sent every <see cref="HeartbeatInterval"/>.</summary>
+    public bool NeedsHeartbeats => Volatile.Read(ref _probesInFlight) > 0 || _wasBacklogged;
+
+    /// <summary>Called when the first probe starts and when the last one ends.</summary>
+    public Action? OnHeartbeatDemandChanged { private get; init; }
+
+    /// <summary>Records that a probe is in flight until the matching <see cref="OnProbeEnded"/>.</summary>
+    public void OnProbeStarted()
+    {
+        if (Interlocked.Increment(ref _probesInFlight) == 1)
+        {
+            OnHeartbeatDemandChanged?.Invoke();
+        }
+    }
+
+    public void OnProbeEnded()
+    {
+        if (Interlocked.Decrement(ref _probesInFlight) == 0)
+        {
+            OnHeartbeatDemandChanged?.Invoke();
+        }
+    }
+
+    /// <summary>Changes when the next heartbeat is due. The call has no effect during a pause or a backlog.</summary>
+    public void ExpectHeartbeatAt(Instant dueAt)
+    {
+        lock (_lock)
+        {
+            if (_heartbeatDueAt is not null && !_wasBacklogged && GetCurrentPauseStart(time.Now()) is null)
+            {
+                _heartbeatDueAt = Instant.Max(dueAt, _lastHeartbeatAt + HeartbeatInterval);
+            }
+        }
+    }
+
+    /// <summary>Records a heartbeat. The next one is due after <see cref="HeartbeatInterval"/>.</summary>
     public void RecordHeartbeat()
     {
-        if (IsBacklogged)
+        _wasBacklogged = IsBacklogged;
+        if (_wasBacklogged)
         {
             return;
         }
@@ -47,7 +91,7 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
                 _totalPaused += now - pausedSince;
             }
 
-            _lastHeartbeatAt = now;
+            (_lastHeartbeatAt, _heartbeatDueAt) = (now, now + HeartbeatInterval);
         }
     }
 
@@ -106,6 +150,5 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     }
 
     /// <summary>Gets the time at which the heartbeat was due if it is late enough to indicate a pause, or null otherwise.</summary>
-    private Instant? GetCurrentPauseStart(Instant now) =>
-        _lastHeartbeatAt is { } last && now - last > HeartbeatInterval + MaxHeartbeatDelay ? last + HeartbeatInterval : null;
+    private Instant? GetCurrentPauseStart(Instant now) => now - _heartbeatDueAt > MaxHeartbeatDelay ? _heartbeatDueAt : null;
 }

@@ -1,44 +1,48 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Runtime.InteropServices;
 
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// A system time provider with high-resolution periodic timers. The runtime's timer queue uses CLOCK_MONOTONIC_COARSE, which advances every
-/// 4 ms on kernels with HZ=250, so its timers fire up to 2 ms early or late. This provider uses one thread that waits until shortly before
-/// the next timer is due and then sleeps for exactly the remaining time. The same thread sends the heartbeats for
-/// <see cref="Pauses"/>.
+/// A system time provider whose timers are precise and wake no thread until they fire. The runtime's timer queue uses
+/// CLOCK_MONOTONIC_COARSE, which advances every 4 ms on kernels with HZ=250, so its timers fire up to 2 ms early or late. It also wakes its
+/// thread when a timer is set, and again when a canceled timer would have been due (dotnet/runtime, TimerQueue.Portable.cs). This provider
+/// has one thread that sleeps until the next timer is due. The same thread sends the heartbeats for <see cref="Pauses"/>.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The singleton lives as long as the process.")]
 internal sealed class PreciseTimeProvider : TimeProvider
 {
     public static readonly PreciseTimeProvider Instance = new();
 
-    private static readonly TimeSpan PreciseSleepThreshold = TimeSpan.FromMilliseconds(2);
-
-    private static readonly TimeSpan RescheduleTolerance = TimeSpan.FromMicroseconds(50);
+    private static readonly TimeSpan MaxSleepDuration = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private readonly PriorityQueue<(PreciseTimer Timer, int Version), long> _queue = new();
-    private readonly AutoResetEvent _changed = new(false);
-    private bool _isRunning;
+    private readonly TimerHeap<PreciseTimer> _timers = new();
+    private volatile MonotonicAlarm? _alarm; // Null until the thread starts.
     private volatile CgroupCpuStat? _cpuStat; // Null until the thread starts, so that a one-off command does not open cgroup files.
+    private Instant _alarmAt;
+    private Instant _heartbeatAt;
 
     private PreciseTimeProvider() =>
-        Pauses = new PauseDetector(this, static () => ThreadPool.PendingWorkItemCount, () => _cpuStat?.GetThrottledTime());
+        Pauses = new PauseDetector(this, static () => ThreadPool.PendingWorkItemCount, () => _cpuStat?.GetThrottledTime())
+        {
+            OnHeartbeatDemandChanged = ScheduleHeartbeat,
+        };
 
     /// <summary>The detector that receives this provider's heartbeats. They begin when the first periodic timer is created.</summary>
     public PauseDetector Pauses { get; }
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        if (period == Timeout.InfiniteTimeSpan)
+        if (_alarm is null)
         {
-            // One-shot timers are timeouts. There are thousands of them and few ever fire, so they use the system timer queue.
-            return System.CreateTimer(callback, state, dueTime, period);
+            if (period == Timeout.InfiniteTimeSpan)
+            {
+                return System.CreateTimer(callback, state, dueTime, period); // A one-off command has only timeouts and needs no thread.
+            }
+
+            Start();
         }
 
-        Start();
         var timer = new PreciseTimer(this, callback, state);
         timer.Change(dueTime, period);
         return timer;
@@ -48,16 +52,13 @@ internal sealed class PreciseTimeProvider : TimeProvider
     {
         lock (_lock)
         {
-            if (_isRunning)
+            if (_alarm is null)
             {
-                return;
+                _cpuStat = new CgroupCpuStat(this);
+                _alarm = new MonotonicAlarm();
+                new Thread(Run) { IsBackground = true, Name = "timers" }.Start();
             }
-
-            _isRunning = true;
         }
-
-        _cpuStat = new CgroupCpuStat(this);
-        new Thread(Run) { IsBackground = true, Name = "slots" }.Start();
     }
 
     private void Run()
@@ -65,125 +66,110 @@ internal sealed class PreciseTimeProvider : TimeProvider
         while (true)
         {
             Pauses.RecordHeartbeat();
-            var remaining = FireDueTimers();
-            if (remaining > PreciseSleepThreshold)
+            lock (_lock)
             {
-                var wait = remaining < PauseDetector.HeartbeatInterval
-                    ? remaining - (PreciseSleepThreshold / 2) : PauseDetector.HeartbeatInterval;
-                _changed.WaitOne((int)wait.TotalMilliseconds); // Waits whole milliseconds on a CLOCK_MONOTONIC condition variable.
+                FireDueTimers(this.Now());
+                _heartbeatAt = this.Now() + PauseDetector.HeartbeatInterval;
+                _alarmAt = Instant.Origin; // The alarm has expired.
+                UpdateAlarm();
             }
-            else if (remaining > TimeSpan.Zero)
-            {
-                SleepPrecisely(remaining);
-            }
+
+            _alarm!.Wait();
         }
     }
 
-    /// <summary>Fires all due timers. Returns the time until the next timer is due, or one second if none is scheduled.</summary>
-    private TimeSpan FireDueTimers()
+    private void FireDueTimers(Instant now)
+    {
+        while (_timers.First is var (timer, dueAt) && dueAt <= now)
+        {
+            if (timer.Period > TimeSpan.Zero)
+            {
+                _timers.Set(timer, dueAt + (timer.Period * (Math.Floor((now - dueAt) / timer.Period) + 1))); // Skips missed ticks.
+            }
+            else
+            {
+                _timers.Remove(timer);
+            }
+
+            ThreadPool.UnsafeQueueUserWorkItem(timer, preferLocal: false);
+        }
+    }
+
+    private void ScheduleHeartbeat()
     {
         lock (_lock)
         {
-            while (_queue.TryPeek(out var next, out var due))
-            {
-                var now = GetTimestamp();
-                if (next.Timer.Version != next.Version)
-                {
-                    _queue.Dequeue(); // The timer was changed after this entry was queued.
-                }
-                else if (due > now)
-                {
-                    return GetElapsedTime(now, due);
-                }
-                else
-                {
-                    next.Timer.DueAt = Math.Max(due + next.Timer.Period, now + 1); // Missed ticks are skipped.
-                    _queue.DequeueEnqueue(next, next.Timer.DueAt);
-                    ThreadPool.UnsafeQueueUserWorkItem(next.Timer, preferLocal: false);
-                }
-            }
+            _heartbeatAt = this.Now() + PauseDetector.HeartbeatInterval;
+            UpdateAlarm();
         }
-
-        return TimeSpan.FromSeconds(1);
     }
 
-    /// <summary>
-    /// Sleeps with sub-millisecond resolution, which .NET does not offer. The kernel's high-resolution timers are about 60 µs late
-    /// (nanosleep(2), timer slack).
-    /// </summary>
-    private void SleepPrecisely(TimeSpan remaining)
+    /// <summary>Sets the alarm to the next timer or heartbeat. The caller must hold the lock.</summary>
+    private void UpdateAlarm()
     {
-        if (OperatingSystem.IsLinux() && Environment.Is64BitProcess)
+        var latest = Pauses.NeedsHeartbeats ? _heartbeatAt : _heartbeatAt + MaxSleepDuration;
+        var alarmAt = Instant.Min(_timers.First?.DueAt ?? latest, latest);
+        if (_alarm is not { } alarm || alarmAt == _alarmAt)
         {
-            _ = NanoSleep(new TimeSpec(0, remaining.Ticks * TimeSpan.NanosecondsPerTick), 0);
+            return;
         }
-        else
+
+        // An alarm that has expired is left alone. The thread is about to wake up, and it must be able to tell how late it is.
+        var now = this.Now();
+        if (_alarmAt == Instant.Origin || _alarmAt > now)
         {
-            _changed.WaitOne(1);
+            _alarmAt = alarmAt;
+            alarm.Set(alarmAt - now);
+            Pauses.ExpectHeartbeatAt(alarmAt);
         }
     }
-
-    [DllImport("libc", EntryPoint = "nanosleep")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int NanoSleep(in TimeSpec request, nint remaining);
-
-    private readonly record struct TimeSpec(long Seconds, long Nanoseconds);
 
     /// <summary>A timer whose callback runs on the thread pool, so that a slow callback does not delay other timers.</summary>
-    private sealed class PreciseTimer(PreciseTimeProvider time, TimerCallback callback, object? state) : ITimer, IThreadPoolWorkItem
+    private sealed class PreciseTimer(PreciseTimeProvider time, TimerCallback callback, object? state)
+        : TimerHeap<PreciseTimer>.Node, ITimer, IThreadPoolWorkItem
     {
-        /// <summary>Incremented whenever the timer is changed. Queue entries with an older version are ignored.</summary>
-        public int Version { get; private set; }
+        private volatile bool _isDisposed;
 
-        /// <summary>The period, in timestamp units.</summary>
-        public long Period { get; private set; }
-
-        /// <summary>The timestamp at which the timer fires next, or <see cref="long.MaxValue"/> if it is stopped.</summary>
-        public long DueAt { get; set; } = long.MaxValue;
+        /// <summary>The period. It is zero or negative if the timer fires only once.</summary>
+        public TimeSpan Period { get; private set; }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            bool isNext;
             lock (time._lock)
             {
-                var due = dueTime == Timeout.InfiniteTimeSpan ? long.MaxValue : time.GetTimestamp() + ToTimestamp(dueTime);
-                if (Period == ToTimestamp(period) && Math.Abs(due - DueAt) < ToTimestamp(RescheduleTolerance))
+                Period = period;
+                if (_isDisposed || dueTime == Timeout.InfiniteTimeSpan)
                 {
-                    return true; // The timer is already scheduled for that time.
+                    time._timers.Remove(this);
+                }
+                else
+                {
+                    time._timers.Set(this, time.Now() + dueTime);
                 }
 
-                Version++;
-                DueAt = due;
-                Period = ToTimestamp(period);
-                if (due == long.MaxValue)
-                {
-                    return true;
-                }
-
-                time._queue.Enqueue((this, Version), due);
-                isNext = time._queue.Peek().Timer == this;
+                time.UpdateAlarm();
+                return !_isDisposed;
             }
-
-            if (isNext)
-            {
-                time._changed.Set();
-            }
-
-            return true;
         }
 
-        public void Execute() => callback(state);
+        public void Execute()
+        {
+            if (!_isDisposed)
+            {
+                callback(state);
+            }
+        }
 
-        public void Dispose() => Change(Timeout.InfiniteTimeSpan, TimeSpan.Zero);
+        public void Dispose()
+        {
+            _isDisposed = true;
+            Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        }
 
         public ValueTask DisposeAsync()
         {
             Dispose();
             return ValueTask.CompletedTask;
         }
-
-        private long ToTimestamp(TimeSpan span) => span == Timeout.InfiniteTimeSpan
-            ? long.MaxValue / 2 // More than a century.
-            : (long)(span.TotalSeconds * time.TimestampFrequency);
     }
 }

@@ -79,7 +79,7 @@ internal sealed class OperationState(
         pauses.Throttling.Sample();
         lock (_lock)
         {
-            _inFlightSince = startedAt;
+            SetInFlightSince(startedAt);
         }
 
         if (lag is { } value)
@@ -93,7 +93,7 @@ internal sealed class OperationState(
     {
         lock (_lock)
         {
-            _inFlightSince = null;
+            SetInFlightSince(null);
         }
     }
 
@@ -222,7 +222,7 @@ internal sealed class OperationState(
         lock (_lock)
         {
             DropExpired();
-            _inFlightSince = keepInFlight ? _inFlightSince : null;
+            SetInFlightSince(keepInFlight ? _inFlightSince : null);
             var changed = _lastFailure != result.Failure;
             _last = result;
             _lastFailure = result.Failure;
@@ -250,13 +250,27 @@ internal sealed class OperationState(
     {
         lock (_lock)
         {
-            _inFlightSince = keepInFlight ? _inFlightSince : null;
+            SetInFlightSince(keepInFlight ? _inFlightSince : null);
             if (_confirmedAt is { } confirmedAt && expiry.HasExpiredDespitePauses(confirmedAt, startedAt))
             {
                 MarkOverdue();
                 _recentTicks = [];
             }
         }
+    }
+
+    private void SetInFlightSince(Instant? startedAt)
+    {
+        if (_inFlightSince is null && startedAt is not null)
+        {
+            pauses.OnProbeStarted();
+        }
+        else if (_inFlightSince is not null && startedAt is null)
+        {
+            pauses.OnProbeEnded();
+        }
+
+        _inFlightSince = startedAt;
     }
 
     /// <summary>Records that an attempt was deliberately not made.</summary>

@@ -7,10 +7,7 @@ namespace EtcdProbeExporter.Probing;
 /// Starts one attempt per tick of a fixed schedule, and never two at once. If the previous attempt is still in flight, the tick is reported
 /// as skipped when it is due, so that a hang is visible while it lasts. A tick that is a full interval late is skipped instead of run late.
 /// </summary>
-/// <remarks>
-/// In production, the ticks come from <see cref="PreciseTimeProvider"/>. With standard .NET timers, one run with 9 endpoints at a 100 ms
-/// interval showed 50% higher put latency and four times the lag.
-/// </remarks>
+/// <remarks>In production, the ticks come from <see cref="PreciseTimeProvider"/>.</remarks>
 /// <param name="errorBoundary">Receives exceptions from an attempt. They do not affect the next tick.</param>
 /// <param name="onSkipped">Called for each tick that is skipped because of an in-flight attempt, an exporter pause or overload.</param>
 [SuppressMessage("Design", "CA1001", Justification = "RunAsync disposes the timer, and the token sources hold no resources.")]

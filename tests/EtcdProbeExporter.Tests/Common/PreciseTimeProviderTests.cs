@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Common;
 
-/// <summary>Tests periodic timers. Lateness is printed but not asserted, because a busy machine can delay a timer arbitrarily.</summary>
+/// <summary>Tests the timers. Lateness is printed but not asserted, because a busy machine can delay a timer arbitrarily.</summary>
 public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(11.5);
@@ -45,12 +45,20 @@ public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task One_shot_timer_uses_the_system_timer()
+    public async Task One_shot_timer_fires_once_and_a_disposed_timer_does_not_fire()
     {
-        await using var deadline = PreciseTimeProvider.Instance.CreateTimer(_ => { }, null, WaitTimeout, Timeout.InfiniteTimeSpan);
-        await using var systemTimer = TimeProvider.System.CreateTimer(_ => { }, null, WaitTimeout, Timeout.InfiniteTimeSpan);
+        var time = PreciseTimeProvider.Instance;
+        using var periodic = new PeriodicTimer(TimeSpan.FromMinutes(1), time); // Starts the timer thread.
+        var (fired, disposedFired) = (0, 0);
+        await using var timer = time.CreateTimer(_ => Interlocked.Increment(ref fired), null, Period, Timeout.InfiniteTimeSpan);
+        var disposed = time.CreateTimer(_ => Interlocked.Increment(ref disposedFired), null, WaitTimeout, Timeout.InfiniteTimeSpan);
+        await disposed.DisposeAsync();
 
-        deadline.Should().BeOfType(systemTimer.GetType());
+        disposed.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan).Should().BeFalse();
+        await Condition.EventuallyAsync(() => Volatile.Read(ref fired) > 0, "the timer fires");
+        await Task.Delay(Period * 4, time).WaitAsync(WaitTimeout);
+
+        (fired, disposedFired).Should().Be((1, 0));
     }
 
     private static async Task<List<double>> MeasureLagsAsync(TimeProvider time)

@@ -150,6 +150,29 @@ public sealed class OperationStateTests
         _events.OfType<ProbeEvent.Finished>().Select(e => e.HasOutcomeChanged).Should().Equal(true, false);
     }
 
+    [Theory]
+    [InlineData("completed")]
+    [InlineData("paused")]
+    [InlineData("abandoned")]
+    public void Heartbeats_are_needed_only_while_an_attempt_is_in_flight(string ending)
+    {
+        _pauses.NeedsHeartbeats.Should().BeFalse();
+        _state.Begin(_time.Now());
+        _state.Begin(_time.Now()); // The watch probe reports each expected event.
+        _pauses.NeedsHeartbeats.Should().BeTrue();
+
+        if (ending == "abandoned")
+        {
+            _state.Abandon();
+        }
+        else
+        {
+            CompleteAfterPause(TimeSpan.FromSeconds(ending == "paused" ? 1 : 0));
+        }
+
+        _pauses.NeedsHeartbeats.Should().BeFalse();
+    }
+
     private void Complete(FailureReason? failure) => _state.End(new ProbeResult { Failure = failure }, _time.Now(), _time.Now());
 
     private void CompleteAfterPause(TimeSpan pause)

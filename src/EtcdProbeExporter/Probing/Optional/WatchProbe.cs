@@ -41,6 +41,17 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
     public void AddResults(OptionalProbeResults results) => results.Watch = _state.GetSnapshot();
 
+    /// <summary>Stops expecting events, now and for any later put, so that no attempt stays in flight.</summary>
+    public Task CleanUpAsync()
+    {
+        lock (_lock)
+        {
+            SetFirstRevision(long.MaxValue);
+        }
+
+        return Task.CompletedTask;
+    }
+
     /// <summary>
     /// Opens one watch stream and reads it until it ends. The method then waits briefly, so that a server that rejects watches is not
     /// retried in a tight loop. It throws only on cancellation.

@@ -55,6 +55,20 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Stopped_probe_leaves_no_event_in_flight()
+    {
+        var results = new OptionalProbeResults();
+        Expect(41);
+
+        await _probe.CleanUpAsync();
+        Expect(42);
+        _time.Advance(TimeSpan.FromSeconds(1));
+
+        _probe.AddResults(results);
+        results.Watch!.InFlightDuration.Should().Be(TimeSpan.Zero);
+    }
+
+    [Fact]
     public async Task Watch_without_a_header_revision_starts_at_its_first_event()
     {
         Expect(41);

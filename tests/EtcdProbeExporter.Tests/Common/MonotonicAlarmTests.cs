@@ -1,0 +1,25 @@
+using System.Diagnostics;
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Tests.Common;
+
+public sealed class MonotonicAlarmTests
+{
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(true, 30)]
+    [InlineData(false, 0)]
+    [InlineData(false, 30)]
+    public async Task New_alarm_time_replaces_the_previous_one(bool useTimerFile, int delayMs)
+    {
+        using var alarm = new MonotonicAlarm(useTimerFile);
+        alarm.Set(TimeSpan.FromHours(1));
+        var waiting = Task.Factory.StartNew(alarm.Wait, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+        var setAt = Stopwatch.GetTimestamp();
+        alarm.Set(TimeSpan.FromMilliseconds(delayMs));
+        await waiting.WaitAsync(TimeSpan.FromSeconds(30));
+
+        Stopwatch.GetElapsedTime(setAt).TotalMilliseconds.Should().BeGreaterThanOrEqualTo(delayMs - 1, "the alarm must not be early");
+    }
+}
