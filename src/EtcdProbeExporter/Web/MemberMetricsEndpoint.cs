@@ -1,7 +1,5 @@
 using System.Buffers;
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using System.Threading.RateLimiting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
@@ -14,16 +12,10 @@ namespace EtcdProbeExporter.Web;
 /// If the member's response is truncated or too large, the client connection is aborted so that a partial scrape is not mistaken for a
 /// complete one.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "The single instance lives as long as the process.")]
 internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
 {
     private const int BlockSize = 64 * 1024;
     private const int MaxErrorLength = 300;
-
-    /// <summary>
-    /// The queue limit per member. It allows for two Prometheus servers and two users. More is likely a mistake or abuse.
-    /// </summary>
-    public const int MaxQueuedRequests = 4;
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10); // The default scrape timeout of Prometheus.
 
@@ -35,7 +27,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
     /// <summary>The upper limit for the timeout. It also limits how long one request can block the others in the queue.</summary>
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(2);
 
-    private readonly PartitionedRateLimiter<(string Cluster, string Endpoint)> _limiter = CreateLimiter();
+    private readonly MemberFetchLimiter _limiter = new();
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -77,20 +69,6 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
         }
     }
 
-    /// <summary>
-    /// Creates a limiter that allows one fetch per member at a time, so that many concurrent scrapers cannot overload a slow member. A few
-    /// requests are queued, and the rest are rejected.
-    /// </summary>
-    internal static PartitionedRateLimiter<(string Cluster, string Endpoint)> CreateLimiter() =>
-        PartitionedRateLimiter.Create(static ((string Cluster, string Endpoint) member) => RateLimitPartition.GetConcurrencyLimiter(
-            member,
-            static _ => new ConcurrencyLimiterOptions
-            {
-                PermitLimit = 1,
-                QueueLimit = MaxQueuedRequests,
-                QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
-            }));
-
     /// <summary>Returns the timeout for the fetch, which is the scraper's timeout minus a margin.</summary>
     internal static TimeSpan GetTimeout(string header)
     {
@@ -106,7 +84,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
     private async Task FetchAndRelayAsync(
         HttpContext context, ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
-        using var lease = await _limiter.AcquireAsync((cluster.Name, endpoint.Label), cancellationToken: cancellationToken);
+        using var lease = await _limiter.AcquireAsync(cluster.Name, endpoint.Label, cancellationToken);
         if (!lease.IsAcquired)
         {
             context.Response.Headers.RetryAfter = "1";

@@ -38,7 +38,7 @@ public sealed class MemberMetricsMemoryTests
 
         responses.Where(a => a.Status != HttpStatusCode.ServiceUnavailable).Should()
             .OnlyContain(a => a.Status == HttpStatusCode.OK && a.Length == Size);
-        responses.Count(a => a.Status == HttpStatusCode.OK).Should().BeGreaterThanOrEqualTo(1 + MemberMetricsEndpoint.MaxQueuedRequests);
+        responses.Count(a => a.Status == HttpStatusCode.OK).Should().BeGreaterThanOrEqualTo(1 + MemberFetchLimiter.MaxQueuedRequests);
         allocated.Should().BeLessThan(Size * 2, "buffering each body would allocate at least 50 times its size");
     }
 

@@ -3,15 +3,15 @@ using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-public sealed class MemberMetricsLimiterTests : IDisposable
+public sealed class MemberFetchLimiterTests
 {
-    private readonly PartitionedRateLimiter<(string, string)> _limiter = MemberMetricsEndpoint.CreateLimiter();
+    private readonly MemberFetchLimiter _limiter = new();
 
     [Fact]
     public async Task Limiter_allows_one_fetch_per_member_with_a_bounded_queue()
     {
         var first = await AcquireAsync("a");
-        var waiting = Enumerable.Range(0, MemberMetricsEndpoint.MaxQueuedRequests).Select(_ => AcquireAsync("a")).ToList();
+        var waiting = Enumerable.Range(0, MemberFetchLimiter.MaxQueuedRequests).Select(_ => AcquireAsync("a")).ToList();
 
         waiting.Should().OnlyContain(lease => !lease.IsCompleted);
         (await AcquireAsync("a")).IsAcquired.Should().BeFalse("the queue is full");
@@ -30,9 +30,8 @@ public sealed class MemberMetricsLimiterTests : IDisposable
         using var other = await AcquireAsync("b");
 
         other.IsAcquired.Should().BeTrue();
+        AcquireAsync("a").IsCompleted.Should().BeFalse("adding a member must not reset the limit of a busy one");
     }
 
-    public void Dispose() => _limiter.Dispose();
-
-    private Task<RateLimitLease> AcquireAsync(string member) => _limiter.AcquireAsync(("c", member)).AsTask();
+    private Task<RateLimitLease> AcquireAsync(string member) => _limiter.AcquireAsync("c", member, default).AsTask();
 }
