@@ -196,13 +196,19 @@ internal sealed partial class RotatingConnection : IDisposable
     /// <summary>
     /// Validates the replacement for an unresponsive connection, and also accepts it if it returns only the member list. A member with a
     /// hung backend can still respond from memory. Rejecting its connection would make it alternate between frozen and stalled.
+    /// If the member list gets no response, the other requests would get none either, so they are not sent.
     /// </summary>
     private async Task<string?> ValidateResponsiveAsync(
         Func<EtcdClient, CancellationToken, Task<string?>> validate, EtcdClient candidate, CancellationToken cancellationToken)
     {
-        var memberList = candidate.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken);
+        var memberList = await candidate.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken);
+        if (!memberList.IsOk && memberList.Failure.Kind != GrpcFailureKind.Status)
+        {
+            return memberList.Failure.Detail;
+        }
+
         var error = await validate(candidate, cancellationToken);
-        return (await memberList).IsOk ? null : error;
+        return memberList.IsOk ? null : error;
     }
 
     private TimeSpan? GetIdleDuration(EndpointConnection connection)

@@ -83,8 +83,18 @@ internal sealed class GrpcCallContext(HttpMessageInvoker httpInvoker, DialThrott
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
+        cancellationToken.ThrowIfCancellationRequested();
         PrepareRequest(request);
-        Response = await httpInvoker.SendAsync(request, cancellationToken);
+
+        // When a request is canceled, the handler formats the current stack trace (dotnet/runtime, Http2Stream.cs: WaitForDataAsync). That
+        // is the main cost of a timeout, and CancelAsync reduces it by running the callback on a nearly empty stack. The source is not
+        // disposed, because the callback may still be pending.
+        var cts = new CancellationTokenSource();
+        using (cancellationToken.UnsafeRegister(static state => _ = ((CancellationTokenSource)state!).CancelAsync(), cts))
+        {
+            Response = await httpInvoker.SendAsync(request, cts.Token);
+        }
+
         Connection?.MarkResponded();
         return Response;
     }

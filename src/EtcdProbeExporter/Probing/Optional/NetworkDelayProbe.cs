@@ -43,12 +43,13 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
 
     /// <summary>
     /// Races a MemberList request against a call that has just become slow, and completes when the call does. The race is skipped after an
-    /// exporter pause, which makes every call look slow.
+    /// exporter pause, which makes every call look slow, and on a connection that has been unresponsive for a whole timeout.
     /// </summary>
     public async Task RaceAsync(Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken)
     {
         var sentAt = _time.Now();
-        if (WasPausedSince(sentAt - _slowThreshold))
+        if (WasPausedSince(sentAt - _slowThreshold)
+            || sentAt - endpoint.Connection.Current.Connection.IdleSince >= endpoint.Cluster.Probe.Timeout)
         {
             return;
         }
