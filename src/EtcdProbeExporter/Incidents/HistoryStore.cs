@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Incidents;
 /// <param name="journal">The journal that persists the history and provides that of earlier processes, or null if there is none.</param>
 internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, ExporterFindings? exporterFindings = null)
 {
-    private const string ClusterRemovedReason = "the cluster was removed from the configuration";
+    private const string ClusterRemovedReason = "the cluster was removed from the configuration or moved to another shard";
 
     private readonly ConcurrentDictionary<string, ClusterHistory> _clusters = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<TimelineEvent> _exporterEvents = new();

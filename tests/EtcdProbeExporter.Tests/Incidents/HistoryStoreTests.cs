@@ -54,7 +54,7 @@ public sealed class HistoryStoreTests : IDisposable
         var incident = journal.TakeRestoredContent()!.Incidents.Should().ContainSingle().Subject;
         await journal.DisposeAsync();
 
-        (incident.Cluster, incident.EndedBy).Should().Be(("a", "the cluster was removed from the configuration"));
+        (incident.Cluster, incident.EndedBy).Should().Be(("a", "the cluster was removed from the configuration or moved to another shard"));
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
