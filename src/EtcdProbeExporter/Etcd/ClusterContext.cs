@@ -22,8 +22,7 @@ internal sealed record ClusterContext
     /// <summary>Detects pauses of this process, on the clock of <see cref="Time"/>.</summary>
     public required PauseDetector Pauses { get; init; }
 
-    /// <summary>Limits how many endpoints make their first calls concurrently.</summary>
-    public WarmUpLimiter WarmUpLimiter { get; init; } = new();
+    public FleetLimits Limits { get; init; } = new();
 
     /// <summary>Resolves host names to IP addresses.</summary>
     public HostResolver Resolver { get; init; } = DnsResolver.Default.ResolveAsync;

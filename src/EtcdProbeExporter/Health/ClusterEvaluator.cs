@@ -39,6 +39,18 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
     public bool NeedsStatusRefresh => _splitBrain.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
 
+    /// <summary>Whether a consistency violation, confirmed or suspected, is waiting for an evaluation.</summary>
+    public bool HasPendingViolations
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _pendingViolations.Count > 0 || _consistency.HasPendingViolations;
+            }
+        }
+    }
+
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public ClusterState Evaluate(ClusterSnapshot probes, Instant now)
     {

@@ -12,7 +12,7 @@ internal sealed class ClusterContextFactory(
     // This ID is part of every written value, so that an operator can tell which exporter writes a probe key. RandomNumberGenerator is
     // avoided because it loads OpenSSL, which takes 4 MB and is otherwise not needed without TLS.
     private readonly uint _exporterId = BitConverter.ToUInt32(Guid.NewGuid().ToByteArray());
-    private readonly WarmUpLimiter _warmUpLimiter = new();
+    private readonly FleetLimits _limits = new();
 
     /// <summary>Returns the context, or the error if a credential file is invalid.</summary>
     /// <param name="probe">The probe settings in effect.</param>
@@ -32,7 +32,7 @@ internal sealed class ClusterContextFactory(
             ExporterId = _exporterId,
             Time = time,
             Pauses = pauses,
-            WarmUpLimiter = _warmUpLimiter,
+            Limits = _limits,
             LoggerFactory = loggerFactory,
             Errors = errors,
         };

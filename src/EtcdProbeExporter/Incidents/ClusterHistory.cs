@@ -21,7 +21,7 @@ internal sealed class ClusterHistory(
     public const int MaxIncidents = 20;
 
     /// <summary>
-    /// Evaluations are at most one second apart. A gap longer than this means that the exporter was paused and has no data.
+    /// Evaluations are at most three seconds apart. A gap longer than this means that the exporter was paused and has no data.
     /// </summary>
     private static readonly TimeSpan PauseThreshold = TimeSpan.FromSeconds(5);
 

@@ -48,6 +48,7 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly LoopGroup _loops;
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
+    private readonly SteadyStateGate _steadyStateGate;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
 
@@ -68,6 +69,7 @@ internal sealed class ClusterMonitor : IDisposable
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
         _pauseGate = new PauseGate(_time, cluster.Pauses);
+        _steadyStateGate = new SteadyStateGate(cluster.Limits.SteadyEvaluations, cluster.Probe.Interval);
         _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod);
         _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
         _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
@@ -195,7 +197,7 @@ internal sealed class ClusterMonitor : IDisposable
             return;
         }
 
-        var state = Evaluate();
+        var state = Evaluate(canSkip: !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
         var due = GetEndpointsDueForSampling();
         foreach (var endpoint in due)
         {
@@ -250,12 +252,19 @@ internal sealed class ClusterMonitor : IDisposable
         _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
 
     /// <summary>Evaluates the latest probe results, publishes the state and then logs what changed.</summary>
-    private ClusterState Evaluate()
+    /// <param name="canSkip">Whether the previous state may be returned instead. See <see cref="SteadyStateGate"/>.</param>
+    private ClusterState Evaluate(bool canSkip = false)
     {
         ClusterState state;
         try
         {
-            state = CreateState();
+            var snapshot = _prober.GetSnapshot();
+            if (canSkip && _steadyStateGate.ShouldSkipEvaluation(_latest, snapshot))
+            {
+                return _latest;
+            }
+
+            state = CreateState(snapshot);
         }
         catch
         {
@@ -272,9 +281,9 @@ internal sealed class ClusterMonitor : IDisposable
         return state;
     }
 
-    private ClusterState CreateState()
+    private ClusterState CreateState(ClusterSnapshot probes)
     {
-        var snapshot = _processSampler.AttachSamples(_storageSampler.AttachSamples(_prober.GetSnapshot()));
+        var snapshot = _processSampler.AttachSamples(_storageSampler.AttachSamples(probes));
         var state = _evaluator.Evaluate(snapshot, _time.Now()) with
         {
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,

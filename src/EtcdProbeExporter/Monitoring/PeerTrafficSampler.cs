@@ -13,6 +13,7 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(2);
 
     private Instant? _lastFetchAt;
+    private Instant? _turnAt; // The turn that the throttle has granted for the next fetch.
     private volatile PeerTrafficSamples? _latest;
 
     /// <summary>The latest samples, or null if the fetch failed or all endpoints are responsive.</summary>
@@ -25,7 +26,7 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
     {
         if (!state.Endpoints.Any(e => e.Traits.HasNoResponse))
         {
-            _latest = null;
+            (_latest, _turnAt) = (null, null);
             return null;
         }
 
@@ -33,7 +34,12 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
         var hasRecentFetch = _lastFetchAt is { } lastFetchAt && now - lastFetchAt < SampleInterval;
         var due = hasRecentFetch ? null : state.Endpoints.Select(e => e.Probes)
             .Where(probes => probes is { Status: not null, Kind: EndpointKind.Member }).MaxBy(probes => probes.Status!.ClaimsLeadership);
-        _lastFetchAt = due is null ? _lastFetchAt : now;
+        if (due is null || now < (_turnAt ??= cluster.Limits.PeerTrafficFetches.Reserve(now)))
+        {
+            return null;
+        }
+
+        (_lastFetchAt, _turnAt) = (now, null);
         return due;
     }
 

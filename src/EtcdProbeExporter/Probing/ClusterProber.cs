@@ -20,7 +20,7 @@ internal sealed class ClusterProber : IDisposable
 
     private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>How long a snapshot is current. Evaluations take a new one at least once a second.</summary>
+    /// <summary>How long a snapshot is current. Evaluations take a new one at least every three seconds.</summary>
     private static readonly TimeSpan SnapshotLifetime = TimeSpan.FromSeconds(15);
 
     private readonly ClusterContext _cluster;

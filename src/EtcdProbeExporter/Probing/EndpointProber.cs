@@ -250,7 +250,8 @@ internal sealed class EndpointProber : IDisposable
             () => Endpoint.Connection.UseAsync(client => Endpoint.Requests.SendWarmUpPutAsync(client, cancellationToken)));
 
         // Only a few endpoints warm up at once, because .NET permanently retains the buffers that concurrent starts allocate.
-        Task RunLimitedAsync(Func<Task> calls) => Endpoint.Cluster.WarmUpLimiter.RunAsync(calls, Endpoint.Cluster.Time, cancellationToken);
+        Task RunLimitedAsync(Func<Task> calls) =>
+            Endpoint.Cluster.Limits.WarmUps.RunAsync(calls, Endpoint.Cluster.Time, cancellationToken);
     }
 
     /// <summary>

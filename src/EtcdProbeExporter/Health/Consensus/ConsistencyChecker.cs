@@ -36,6 +36,9 @@ internal sealed class ConsistencyChecker
     private ulong? _clusterId;
     private int _evaluationsWithoutStatus;
 
+    /// <summary>Whether a suspected violation is waiting for an evaluation.</summary>
+    public bool HasPendingViolations => _pendingViolations.Count > 0;
+
     /// <param name="response">The response header, which identifies the member and the revision.</param>
     /// <param name="key">The key that was written, or null if the request wrote no key (commit mode).</param>
     /// <param name="at">When the acknowledgment was received.</param>
