@@ -39,7 +39,18 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     public bool IsBacklogged => getPendingWorkItems is not null && getPendingWorkItems() > BacklogThreshold;
 
     /// <summary>Whether a heartbeat must be sent every <see cref="HeartbeatInterval"/>.</summary>
-    public bool NeedsHeartbeats => Volatile.Read(ref _probesInFlight) > 0 || _wasBacklogged;
+    public bool NeedsHeartbeats => Volatile.Read(ref _probesInFlight) > 0 || _wasBacklogged || IsPaused;
+
+    private bool IsPaused
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return GetCurrentPauseStart(time.Now()) is not null;
+            }
+        }
+    }
 
     /// <summary>Called when the first probe starts and when the last one ends.</summary>
     public Action? OnHeartbeatDemandChanged { private get; init; }
@@ -66,7 +77,7 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     {
         lock (_lock)
         {
-            if (_heartbeatDueAt is not null && !_wasBacklogged && GetCurrentPauseStart(time.Now()) is null)
+            if (_heartbeatDueAt is not null && !_wasBacklogged && !IsPaused)
             {
                 _heartbeatDueAt = Instant.Max(dueAt, _lastHeartbeatAt + HeartbeatInterval);
             }

@@ -14,6 +14,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
     public static readonly PreciseTimeProvider Instance = new();
 
     private static readonly TimeSpan MaxSleepDuration = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxAlarmError = TimeSpan.FromMilliseconds(1);
 
     private readonly Lock _lock = new();
     private readonly TimerHeap<PreciseTimer> _timers = new();
@@ -115,13 +116,20 @@ internal sealed class PreciseTimeProvider : TimeProvider
         }
 
         // An alarm that has expired is left alone. The thread is about to wake up, and it must be able to tell how late it is.
-        var now = this.Now();
-        if (_alarmAt == Instant.Origin || _alarmAt > now)
+        if (_alarmAt != Instant.Origin && _alarmAt <= this.Now())
         {
-            _alarmAt = alarmAt;
-            alarm.Set(alarmAt - now);
-            Pauses.ExpectHeartbeatAt(alarmAt);
+            return;
         }
+
+        _alarmAt = alarmAt;
+        Pauses.ExpectHeartbeatAt(alarmAt);
+        Instant setAt;
+        do
+        {
+            setAt = this.Now();
+            alarm.Set(alarmAt - setAt);
+        }
+        while (this.Now() - setAt > MaxAlarmError); // If this thread was suspended in between, the delay was too long.
     }
 
     /// <summary>A timer whose callback runs on the thread pool, so that a slow callback does not delay other timers.</summary>

@@ -192,12 +192,13 @@ internal sealed class ClusterMonitor : IDisposable
     /// <summary>Runs one scheduled evaluation and starts any follow-up requests that it needs. Calls must not overlap.</summary>
     internal async Task RunEvaluationAsync(CancellationToken cancellationToken)
     {
+        var isOverdue = _pauseGate.HasSkippedLast;
         if (_pauseGate.ShouldSkipEvaluation())
         {
             return;
         }
 
-        var state = Evaluate(canSkip: !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
+        var state = Evaluate(canSkip: !isOverdue && !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
         var due = GetEndpointsDueForSampling();
         foreach (var endpoint in due)
         {

@@ -9,7 +9,8 @@ namespace EtcdProbeExporter.Monitoring;
 internal sealed class PauseGate(TimeProvider time, PauseDetector pauses)
 {
     private Instant _lastCheckAt = time.Now();
-    private bool _skippedLast;
+
+    public bool HasSkippedLast { get; private set; }
 
     /// <summary>
     /// Returns whether to skip this evaluation because the process was paused since the previous call. Call it once before each evaluation.
@@ -17,8 +18,8 @@ internal sealed class PauseGate(TimeProvider time, PauseDetector pauses)
     public bool ShouldSkipEvaluation()
     {
         var now = time.Now();
-        _skippedLast = !_skippedLast && pauses.GetPausedDuration(_lastCheckAt, now) > TimeSpan.Zero;
+        HasSkippedLast = !HasSkippedLast && pauses.GetPausedDuration(_lastCheckAt, now) > TimeSpan.Zero;
         _lastCheckAt = now;
-        return _skippedLast;
+        return HasSkippedLast;
     }
 }

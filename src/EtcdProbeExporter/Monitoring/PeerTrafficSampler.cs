@@ -13,7 +13,7 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(2);
 
     private Instant? _lastFetchAt;
-    private Instant? _turnAt; // The turn that the throttle has granted for the next fetch.
+    private Instant? _turnAt; // The reserved turn. It outlives a recovery, so that a flapping member holds at most one.
     private volatile PeerTrafficSamples? _latest;
 
     /// <summary>The latest samples, or null if the fetch failed or all endpoints are responsive.</summary>
@@ -26,7 +26,7 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
     {
         if (!state.Endpoints.Any(e => e.Traits.HasNoResponse))
         {
-            (_latest, _turnAt) = (null, null);
+            _latest = null;
             return null;
         }
 

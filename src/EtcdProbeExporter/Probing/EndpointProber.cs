@@ -52,8 +52,6 @@ internal sealed class EndpointProber : IDisposable
     /// <summary>Warms up the connection and then runs the probes until canceled.</summary>
     public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
     {
-        await WarmUpAsync(startBarrier, cancellationToken);
-
         var loops = new LoopGroup(Endpoint.Cluster.Time);
         foreach (var probe in _probes)
         {
@@ -68,6 +66,7 @@ internal sealed class EndpointProber : IDisposable
 
         try
         {
+            await WarmUpAsync(startBarrier, cancellationToken);
             await loops.RunAsync(cancellationToken);
         }
         finally

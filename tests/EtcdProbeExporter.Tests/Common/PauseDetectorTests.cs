@@ -40,7 +40,7 @@ public sealed class PauseDetectorTests
 
         ExpectHeartbeatIn(900);
 
-        PausedMs.Should().Be(300);
+        (PausedMs, _pauses.NeedsHeartbeats).Should().Be((300d, true));
     }
 
     [Fact]
