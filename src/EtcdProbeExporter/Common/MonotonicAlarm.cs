@@ -20,7 +20,7 @@ internal sealed partial class MonotonicAlarm : IDisposable
     /// <param name="useTimerFile">False to use the portable implementation on Linux too.</param>
     public MonotonicAlarm(bool useTimerFile = true)
     {
-        if (useTimerFile && OperatingSystem.IsLinux() && Environment.Is64BitProcess
+        if (useTimerFile && OperatingSystem.IsLinux() && nint.Size == 8
             && CreateTimerFile(ClockMonotonic, CloseOnExec) is >= 0 and var descriptor)
         {
             _timerFile = new SafeFileHandle(descriptor, ownsHandle: true);

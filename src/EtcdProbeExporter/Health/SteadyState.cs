@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;

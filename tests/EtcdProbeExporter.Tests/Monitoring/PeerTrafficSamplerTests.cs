@@ -20,7 +20,7 @@ public sealed class PeerTrafficSamplerTests
         var fetches = CountFetches(clusters: 333);
 
         fetches.Sum().Should().BeLessThanOrEqualTo(FleetLimits.PeerTrafficFetchesPerSecond * Seconds);
-        fetches.Min().Should().BeGreaterThanOrEqualTo(3);
+        fetches.Min().Should().BeGreaterThanOrEqualTo(2, "every cluster needs two samples for a diagnosis");
     }
 
     /// <summary>Evaluates clusters with one unresponsive member once per second, and returns the number of fetches for each.</summary>

@@ -4,6 +4,8 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Etcd.Connection;
 using Etcdserverpb;
@@ -75,7 +77,31 @@ public sealed class UnresponsiveConnectionTests : IDisposable
             (await StatusAsync(connection)).IsOk.Should().BeFalse();
         }
 
-        _validationCount.Should().BeInRange(1, 3, "reconnects occur after two timeouts, 1s later and 2s after that");
+        var reconnects = -1; // The first connection is the original one.
+        for (; _unresponsiveListener.Pending(); reconnects++)
+        {
+            using var accepted = await _unresponsiveListener.AcceptSocketAsync();
+        }
+
+        reconnects.Should().BeInRange(1, 3, "reconnects occur after two timeouts, 1s later and 2s after that");
+        _validationCount.Should().Be(0, "only the member list is requested until the member responds");
+    }
+
+    [Fact]
+    public async Task Network_delay_is_not_measured_on_a_connection_that_stays_unresponsive()
+    {
+        var time = new ManualTimeProvider();
+        var cluster = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { Timeout = RequestTimeout } };
+        using var endpoint = TestDependencies.CreateEndpointContext(
+            TestDependencies.CreateClusterContext(cluster, time), new EndpointAddress("http", "127.0.0.2", Port));
+        var (probe, pendingCall) = (new NetworkDelayProbe(endpoint), new TaskCompletionSource<ProbeResult>());
+        var client = endpoint.Connection.Current.Client;
+        time.Advance(TimeSpan.FromSeconds(1));
+        _ = client.StatusAsync(RequestTimeout, _stop.Token);
+
+        probe.RaceAsync(pendingCall.Task, client, _stop.Token).IsCompleted.Should().BeFalse("the first slow call is raced");
+        time.Advance(RequestTimeout);
+        await probe.RaceAsync(pendingCall.Task, client, _stop.Token).WaitAsync(TimeSpan.FromSeconds(10));
     }
 
     [Fact]

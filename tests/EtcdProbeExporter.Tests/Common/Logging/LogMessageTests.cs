@@ -63,6 +63,7 @@ public sealed class LogMessageTests
             "205: clusters",
             "206: error",
             "207: objection",
+            "208: shard shards clusters",
             "210:",
             "211: error",
             "301: where what err",
