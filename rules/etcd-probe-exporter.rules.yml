@@ -100,20 +100,26 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+      # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
+      # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
       - alert: EtcdProbeStale
         expr: |-
-          max by (job, instance, etcd_cluster, etcd_endpoint, source) (etcd_probe_endpoint_configured)
-            unless on (job, instance, etcd_cluster, etcd_endpoint) sum by (job, instance, etcd_cluster, etcd_endpoint) (increase(etcd_probe_attempts_total[5m])) > 0
-        for: 5m
+          (
+            max by (job, instance, etcd_cluster, etcd_endpoint, source) (etcd_probe_endpoint_configured)
+              or on (job, instance, etcd_cluster, etcd_endpoint) group by (job, instance, etcd_cluster, etcd_endpoint) (etcd_probe_attempts_total)
+          )
+            unless on (job, instance, etcd_cluster, etcd_endpoint) (etcd_probe_success and on (job, instance, etcd_cluster, etcd_endpoint) increase(etcd_probe_attempts_total[9m]) > 0)
+        for: 1m
         keep_firing_for: 2m
         labels:
           severity: warning
         annotations:
-          summary: etcd-probe-exporter has stopped probing an endpoint.
+          summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
           description: >-
-            Exporter {{ $labels.instance }} has not probed endpoint {{ $labels.etcd_endpoint }} (cluster
-            {{ $labels.etcd_cluster }}) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the
-            exporter's CPU limit. If it has no limit, restart the exporter.
+            Exporter {{ $labels.instance }} has had no current probe result for endpoint {{ $labels.etcd_endpoint }} (cluster
+            {{ $labels.etcd_cluster }}) for 1 minute. It cannot report an outage, and its alerts may resolve although an outage
+            continues. Do now: Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter.
+            Meanwhile, run etcd-probe-exporter check to see the state of etcd.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -167,9 +173,20 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+      # The p90 is interpolated, so it must reach a bucket bound that is not below the threshold, or the mean must exceed the threshold too.
+      # The 5m range is shorter than the "for" duration, so the alert does not fire for a disk that has recovered.
       - alert: EtcdProbeDiskSlow
         expr: |-
           histogram_quantile(0.9, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[30m]))) > 0.025
+            and on (job, instance) (
+              histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[5m]))) >= scalar(
+                vector(0.001) >= 0.025 or vector(0.005) >= 0.025 or vector(0.01) >= 0.025
+                  or vector(0.025) >= 0.025 or vector(0.05) >= 0.025 or vector(0.1) >= 0.025
+                  or vector(0.25) >= 0.025 or vector(0.5) >= 0.025 or vector(1) >= 0.025
+                  or vector(2.5) >= 0.025 or vector(5)
+              )
+                or rate(etcd_probe_disk_sync_duration_seconds_sum[5m]) / rate(etcd_probe_disk_sync_duration_seconds_count[5m]) > 0.025
+            )
             or max by (job, instance) (etcd_probe_disk_in_flight_seconds) > 5
         for: 10m
         keep_firing_for: 2m
@@ -178,8 +195,8 @@ groups:
         annotations:
           summary: Disk probe reports a slow etcd disk.
           description: >-
-            Exporter {{ $labels.instance }}: the probe's synced writes to etcd's disk are taking {{ $value | humanizeDuration }}
-            (p90, or a write that is still blocked). Do now: Find the other processes that write to the disk of that node, and
+            Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than 25ms in
+            the last 30 minutes, or a write is blocked. Do now: Find the other processes that write to the disk of that node, and
             stop them or move them to another disk.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or

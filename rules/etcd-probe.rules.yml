@@ -1,28 +1,104 @@
 # Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
 # Cluster alerts are aggregated by etcd_cluster, and endpoint alerts by etcd_cluster, etcd_endpoint, etcd_member and node. Two exporters that
 # probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
-# A failure that one exporter reports does not count if another exporter succeeds at the same thing. EtcdProbeExporterIsolated fires instead.
+# A failure counts if any exporter reports it, unless another exporter provably succeeds at the same operation on the same cluster.
+# EtcdProbeExporterIsolated then fires instead.
 # Severities: critical pages, warning opens a ticket, info is not routed.
 # Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
+  # Which cluster each exporter probes. The etcd_cluster label is no proof, because it is "default" for every unnamed cluster.
+  - name: etcd-probe-identity
+    rules:
+      # The current revision according to each exporter whose linearizable reads work.
+      - record: instance:etcd_probe_member_revision:max
+        expr: |-
+          max by (job, instance, etcd_cluster, cluster_id) (
+            etcd_probe_member_info * on (job, instance, etcd_cluster, etcd_endpoint) group_left () max by (job, instance, etcd_cluster, etcd_endpoint) (etcd_probe_member_revision)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+              unless on (job, instance, etcd_cluster, etcd_endpoint) irate(etcd_probe_attempts_total{operation="get"}[5m]) == 0
+          )
+      # The time at which an exporter read from a cluster, labeled with one of its configured endpoints. Clusters that were bootstrapped with the
+      # same flags have the same ID. The cluster_id label is therefore left out if one exporter is behind the revision that another saw 90s ago.
+      - record: instance:etcd_probe_cluster_id:timestamp
+        expr: |-
+          time() * topk by (job, instance, etcd_cluster) (1,
+            group by (job, instance, etcd_cluster, cluster_id) (
+              etcd_probe_member_info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="foreign"} == 1
+                unless on (etcd_cluster, cluster_id)
+                  max by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max offset 90s)
+                    > min by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max)
+            )
+              or on (job, instance, etcd_cluster) group by (job, instance, etcd_cluster) (etcd_probe_member_info)
+          )
+            * on (job, instance, etcd_cluster) group_left (etcd_endpoint) topk by (job, instance, etcd_cluster) (1,
+              etcd_probe_endpoint_configured{source="configured"} or on (job, instance, etcd_cluster) group by (job, instance, etcd_cluster) (etcd_probe_member_info)
+            )
+            and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+      - record: instance:etcd_probe_cluster_id:last_timestamp
+        expr: |-
+          topk by (job, instance, etcd_cluster) (1, last_over_time(instance:etcd_probe_cluster_id:timestamp[24h]))
+      # The cluster that an exporter last read from, unless the exporter has been given other endpoints since.
+      - record: instance:etcd_probe_cluster_id:info
+        expr: |-
+          group by (job, instance, etcd_cluster, cluster_id) (
+            instance:etcd_probe_cluster_id:last_timestamp{cluster_id!=""}
+              unless (
+                instance:etcd_probe_cluster_id:last_timestamp{etcd_endpoint!=""}
+                  and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_configured
+              )
+          )
+      # The member behind each endpoint. Gateways and proxies are excluded, because each exporter may reach a different member through them.
+      - record: instance:etcd_probe_member_id:info
+        expr: |-
+          topk by (job, instance, etcd_cluster, etcd_endpoint) (1, group by (job, instance, etcd_cluster, etcd_endpoint, member_id) (etcd_probe_endpoint_member_info)) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+            unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
   - name: etcd-probe-cluster
     rules:
-      # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed. A successful linearizable read proves
-      # that the cluster has a leader and quorum, so the cluster alerts ignore these exporters.
+      # Exporters that report an outage.
+      - record: instance:etcd_probe_cluster_failing:info
+        expr: |-
+          group by (job, instance, etcd_cluster) (
+            etcd_probe_cluster_writable == 0 or etcd_probe_cluster_success{operation="get"} == 0
+              or etcd_probe_cluster_failure_tolerance < 0 or etcd_probe_cluster_has_leader == 0
+          )
+      # Operations that succeeded for an exporter between its last two scrapes, each time within a second. The gauge alone is not enough: with a
+      # long interval or timeout, it stays 1 for minutes into an outage. A linearizable read proves that the cluster has a leader and quorum.
+      - record: cluster_id:etcd_probe_cluster_success:fresh
+        expr: |-
+          group by (etcd_cluster, cluster_id, operation) (
+            (
+              etcd_probe_cluster_success == 1
+                unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_failing:info
+                unless irate(etcd_probe_cluster_attempts_total[5m]) == 0
+                unless irate(etcd_probe_cluster_duration_seconds_count[5m])
+                  > ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m])
+            ) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+          )
+      # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed.
       - record: instance:etcd_probe_cluster_reads_isolated:info
         expr: |-
           group by (job, instance, etcd_cluster) (
-            max by (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
-              and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+            (etcd_probe_cluster_success{operation="get"} == 0) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+              and on (etcd_cluster, cluster_id, operation) cluster_id:etcd_probe_cluster_success:fresh
           )
-      # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
+      # With a 1m scrape interval, a single sample outlasts the "for" duration. The first "unless" clause then requires two bad samples in a row.
       - alert: EtcdClusterWritesFailing
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_writable unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
-            unless on (etcd_cluster) (
-              etcd_probe_cluster_writable == 0
-                and max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4
-            )
+          max by (etcd_cluster) (
+            etcd_probe_cluster_writable == 0
+              unless (max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4)
+              unless on (job, instance, etcd_cluster) (
+                instance:etcd_probe_cluster_id:info
+                and on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_failing:info offset 30s
+                    or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                      (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                )
+                and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="put"}
+              )
+          )
         for: 30s
         keep_firing_for: 2m
         labels:
@@ -45,12 +121,19 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdClusterReadsFailing
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
-            unless on (etcd_cluster) (
-              etcd_probe_cluster_success{operation="get"} == 0
-                and max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0
-                and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4
-            )
+          max by (etcd_cluster) (
+            etcd_probe_cluster_success{operation="get"} == 0
+              unless (max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0 and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4)
+              unless on (job, instance, etcd_cluster) (
+                instance:etcd_probe_cluster_id:info
+                and on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_failing:info offset 30s
+                    or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                      (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                )
+                and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
+              )
+          )
         for: 30s
         keep_firing_for: 2m
         labels:
@@ -71,15 +154,22 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # An exporter that cannot reach a member underestimates the failure tolerance, so the highest value counts.
+      # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) < 0
-            unless on (etcd_cluster) (
-              etcd_probe_cluster_failure_tolerance < 0
-                and max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0
-                and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4
-            )
+          max by (etcd_cluster) (
+            etcd_probe_cluster_failure_tolerance < 0
+              unless (max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0 and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4)
+              unless on (job, instance, etcd_cluster) (
+                instance:etcd_probe_cluster_id:info
+                and on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_failing:info offset 30s
+                    or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                      (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                )
+                and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
+              )
+          )
         for: 30s
         keep_firing_for: 2m
         labels:
@@ -103,7 +193,18 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdNoLeader
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_has_leader unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
+          max by (etcd_cluster) (
+            etcd_probe_cluster_has_leader == 0
+              unless on (job, instance, etcd_cluster) (
+                instance:etcd_probe_cluster_id:info
+                and on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_failing:info offset 1m
+                    or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                      (instance:etcd_probe_cluster_failing:info offset 1m unless instance:etcd_probe_cluster_failing:info offset 2m)
+                )
+                and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
+              )
+          )
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -124,10 +225,16 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+      # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
-            and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 2
+          max by (etcd_cluster) (
+            etcd_probe_cluster_failure_tolerance == 0
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_members{role="voter"} > 2
+              unless on (job, instance, etcd_cluster) (
+                instance:etcd_probe_cluster_id:info and on (etcd_cluster, cluster_id) (etcd_probe_cluster_failure_tolerance > 0) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+              )
+          )
         for: 5m
         keep_firing_for: 2m
         labels:
@@ -212,9 +319,17 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+      # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
+      # The 4m range is shorter than the "for" duration, so a single burst does not fire.
       - alert: EtcdFrequentLeaderChanges
         expr: |-
-          max by (etcd_cluster) (increase(etcd_probe_cluster_leader_changes_total[15m])) > 3.5
+          max by (etcd_cluster) (
+            max by (job, instance, etcd_cluster) (etcd_probe_cluster_raft_term - min_over_time(etcd_probe_cluster_raft_term[15m]))
+              > 3.5 + (
+                max by (job, instance, etcd_cluster) (etcd_probe_cluster_members{role="voter"} > 3) - 3 or 0 * group by (job, instance, etcd_cluster) (etcd_probe_cluster_raft_term)
+              )
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_raft_term > min_over_time(etcd_probe_cluster_raft_term[4m])
+          )
         for: 5m
         keep_firing_for: 2m
         labels:
@@ -222,8 +337,9 @@ groups:
         annotations:
           summary: etcd cluster has frequent leader changes.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader changes in the last 15 minutes. Do now:
-            Compare the members on the Disk and network dashboard, and reduce the load on the slowest one.
+            Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader elections (raft term increases) in the last
+            15 minutes. Do now: Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network
+            dashboard, then check their CPU load and throttling.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -244,8 +360,8 @@ groups:
           summary: etcd members are at different raft terms.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for 2 minutes (currently by {{ $value }}).
-            Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not
-            remove it.
+            Do now: Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove
+            it.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -358,41 +474,39 @@ groups:
                 )
             ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
           )
-      # The subset that is available to another exporter. Endpoints are matched by address, because an exporter that has never connected does not
-      # know the member names. If none of an exporter's endpoints work, they are also matched by member, because addresses can differ by node.
+      # The subset whose member is available to another exporter.
       - record: instance:etcd_probe_endpoint_isolated:info
         expr: |-
           instance:etcd_probe_endpoint_down:info
-            and on (etcd_cluster, etcd_endpoint, node)
-              (etcd_probe_endpoint_state == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_endpoint_down:info) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-            or instance:etcd_probe_endpoint_down:info{etcd_member!=""}
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-              and on (etcd_cluster, etcd_member) (
-                etcd_probe_endpoint_state{state="healthy"} == 1
-                  and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
-              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-      # Operations that keep succeeding on an endpoint for at least one exporter. Gateways and proxies are excluded, because each exporter may
-      # reach a different member through them.
+            and on (job, instance, etcd_cluster, etcd_endpoint) (
+              instance:etcd_probe_member_id:info and on (etcd_cluster, cluster_id, member_id)
+                (etcd_probe_endpoint_state == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_endpoint_down:info) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info
+            )
+      # Operations on a member that have succeeded for two minutes for some exporter, each time within a second, and did so again between its
+      # last two scrapes. The value is that exporter's probe rate.
       - record: etcd_endpoint:etcd_probe_success:steady
         expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node, operation) (
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node, cluster_id, member_id, operation) (
             (
-              min_over_time(etcd_probe_success[1m]) == 1
-                and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
-                unless on (job, instance, etcd_cluster, etcd_endpoint) avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
-                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} > 3
-                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_lease_info{trouble="not_renewed"}
-                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
-            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              rate(etcd_probe_attempts_total[2m])
+                and min_over_time(etcd_probe_success[2m]) == 1
+                and irate(etcd_probe_attempts_total[2m]) > 0
+                unless rate(etcd_probe_duration_seconds_count[2m]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{le="1.0"}[2m])
+            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+          )
+      # Operations that fail for an exporter but are steady for another. The offset ensures that the other exporter's latest success is newer
+      # than the failure. It must also probe about as often, or it could miss intermittent stalls.
+      - record: instance:etcd_probe_failure_isolated:info
+        expr: |-
+          group by (job, instance, etcd_cluster, etcd_endpoint, operation) (
+            (rate(etcd_probe_attempts_total[2m]) and min_over_time(etcd_probe_success[90s] offset 30s) == 0) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info
+              < on (etcd_cluster, cluster_id, member_id, operation) group_left ()
+                1.5 * max by (etcd_cluster, cluster_id, member_id, operation) (etcd_endpoint:etcd_probe_success:steady)
           )
       - alert: EtcdProbeExporterIsolated
         expr: |-
           count by (job, instance, etcd_cluster) (
-            group by (job, instance, etcd_cluster, etcd_endpoint) (
-              instance:etcd_probe_endpoint_isolated:info
-                or (min_over_time(etcd_probe_success[1m]) == 0) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-                  and on (etcd_cluster, etcd_endpoint, etcd_member, node, operation) etcd_endpoint:etcd_probe_success:steady
-            )
+            group by (job, instance, etcd_cluster, etcd_endpoint) (instance:etcd_probe_endpoint_isolated:info or instance:etcd_probe_failure_isolated:info)
           )
         for: 5m
         keep_firing_for: 2m
@@ -402,9 +516,8 @@ groups:
           summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
           description: >-
             Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed
-            for 5 minutes, but another exporter does not see these failures. The cause is likely this exporter's network path or
-            credentials. Do now: Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not
-            restart etcd because of this alert.
+            for 5 minutes, but the same members respond to another exporter. Do now: Read the failure reasons on this exporter's
+            status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -416,7 +529,8 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
-      # they cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that inhibits it.
+      # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
+      # inhibits it.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -425,6 +539,7 @@ groups:
                 etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"} == 1
                   or avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
                     and changes(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[15m]) > 2
+                    and max_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[90s]) == 1
               )
                 unless on (job, instance, etcd_cluster, etcd_endpoint) (
                   etcd_probe_endpoint_stall_info{where="backend"} == 1
@@ -433,6 +548,7 @@ groups:
                 unless on (etcd_cluster) (
                   count by (etcd_cluster) (max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="apply_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info))
                     >= on (etcd_cluster) (max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 1)
+                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
                 )
                 or on (job, instance, etcd_cluster, etcd_endpoint) (
                   etcd_probe_endpoint_stall_info{where="backend"} == 1
@@ -446,8 +562,8 @@ groups:
                     and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
                 )
             ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="put"}
           )
-            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -487,10 +603,10 @@ groups:
                   min_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) == 0
                     and count_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) < 4
                 )
+                unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="put"}
             ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
           )
             and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
-            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
         for: 20s
         keep_firing_for: 2m
         labels:
@@ -515,8 +631,10 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdEndpointReadStalled
         expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="read_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="get"}
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
+            (etcd_probe_endpoint_state{state="read_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="get"}
+          )
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -541,8 +659,10 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdWatchStalled
         expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="watch_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="watch"}
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
+            (etcd_probe_endpoint_state{state="watch_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="watch"}
+          )
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -568,8 +688,10 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdLeaseFailing
         expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="lease"}
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
+            (etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="lease"}
+          )
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -642,29 +764,6 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      - alert: EtcdWatchStarved
-        expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-        for: 1m
-        keep_firing_for: 2m
-        labels:
-          severity: warning
-        annotations:
-          summary: Large range reads are delaying watches on an etcd endpoint.
-          description: >-
-            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
-            cluster {{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range
-            reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or
-            3.5.8 and later), one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
-          runbook_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
-            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
-            runbook EtcdWatchStarved{{ end }}
-          dashboard_url: >-
-            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
-            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdEndpointDown
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
@@ -693,9 +792,11 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+      # The offset keeps a short history, as after an installation, from standing in for the whole range.
       - alert: EtcdProbeSlowWrites
         expr: |-
           min_over_time(etcd_endpoint:etcd_probe_put_slow:ratio5m[9m]) > 0.05
+            and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m
             or max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
         for: 1m
         keep_firing_for: 2m
@@ -739,11 +840,10 @@ groups:
           description: >-
             {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
             {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}){{ else }}A member of cluster
-            {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership, likely because its disk is
-            stalled. It cannot commit, so this is not a split brain. Do now: {{ range printf "topk(1,
-            etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
-            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
-            etcd-probe-exporter check to find the cause.{{ end }}
+            {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership. It cannot commit, so this
+            is not a split brain. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job,
+            instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -805,154 +905,167 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
   - name: etcd-probe-error-budget
     rules:
-      # Each value is the lowest of the values of the exporters that are writing now and the total over all exporters. An exporter that is cut
-      # off therefore burns no budget. The total includes replaced exporters, so that a restart does not shorten the window.
+      # Each exporter's cluster writes, by window and result. The results overlap: fast writes also count as succeeded and attempted.
+      - record: instance:etcd_probe_cluster_puts:increase
+        expr: |-
+          label_replace(
+            label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])), "window", "5m", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])), "window", "30m", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])), "window", "1h", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[6h])), "window", "6h", "", ""),
+            "result", "attempted", "", ""
+          ) or label_replace(
+            label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))), "window", "5m", "", "")
+              or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m]))), "window", "30m", "", "")
+              or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))), "window", "1h", "", "")
+              or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[6h]))), "window", "6h", "", ""),
+            "result", "failed", "", ""
+          ) or label_replace(
+            label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[5m])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])
+              ), "window", "5m", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[30m])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])
+              ), "window", "30m", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[1h])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])
+              ), "window", "1h", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[6h])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])
+              ), "window", "6h", "", ""),
+            "result", "succeeded", "", ""
+          ) or label_replace(
+            label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])
+              ), "window", "5m", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])
+              ), "window", "30m", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h])
+              ), "window", "1h", "", "")
+              or label_replace(max by (job, instance, etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h])
+                  or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h])
+              ), "window", "6h", "", ""),
+            "result", "fast", "", ""
+          )
+      # Exporters whose fraction of failed or slow writes is over four times that of another exporter of the same cluster, so that the cluster
+      # is not the cause. The other exporter must be running and have about as many writes in the window as any.
+      - record: instance:etcd_probe_cluster_puts_isolated:info
+        expr: |-
+          group by (job, instance, etcd_cluster, window) (
+            (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+              > on (etcd_cluster, cluster_id, window) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id, window) (
+                (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                  and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                  and on (job, instance, etcd_cluster, window) instance:etcd_probe_cluster_puts:increase{result="attempted"} * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                    > on (etcd_cluster, cluster_id, window) group_left ()
+                      max by (etcd_cluster, cluster_id, window) (instance:etcd_probe_cluster_puts:increase{result="attempted"} * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info) / 1.5
+              )
+          )
+      # The writes of the remaining exporters. A running exporter inherits those of the same cluster's exporters that are gone, so that a
+      # restart does not shorten the window.
+      - record: instance:etcd_probe_cluster_puts:counted
+        expr: |-
+          (
+            (instance:etcd_probe_cluster_puts:increase and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+              + on (etcd_cluster, cluster_id, window, result) group_left () sum by (etcd_cluster, cluster_id, window, result) (
+                instance:etcd_probe_cluster_puts:increase * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                  unless on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
+                  unless on (job, instance, etcd_cluster, window) instance:etcd_probe_cluster_puts_isolated:info
+              )
+              or on (job, instance, etcd_cluster, window, result) instance:etcd_probe_cluster_puts:increase
+          )
+            unless on (job, instance, etcd_cluster, window) instance:etcd_probe_cluster_puts_isolated:info
+      # Each value is the highest of any exporter.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="1h",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="6h",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="1h",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="6h",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
-                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]))
-                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"}
+              - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
-                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]))
-                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"}
+              - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
           )
+      # Each "unless" clause drops a single burst that has ended: no bad write in a range shorter than the "for" duration, and no burn in the
+      # previous short window.
       - alert: EtcdWriteErrorBudgetBurn
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > 14.4 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= 3
             unless on (etcd_cluster) (
-              etcd_probe_cluster_success{operation="get"} == 1
-                and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-                unless on (etcd_cluster) (
-                  etcd_probe_cluster_success{operation="get"} == 1
-                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                )
+              sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s])) == 0
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= 3
             )
         for: 2m
         keep_firing_for: 2m
@@ -979,12 +1092,8 @@ groups:
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > 6 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= 5
             unless on (etcd_cluster) (
-              etcd_probe_cluster_success{operation="get"} == 1
-                and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-                unless on (etcd_cluster) (
-                  etcd_probe_cluster_success{operation="get"} == 1
-                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                )
+              sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[10m])) == 0
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= 5
             )
         for: 15m
         keep_firing_for: 2m
@@ -1010,6 +1119,13 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > 14.4 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio5m > 14.4 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m >= 3
+            unless on (etcd_cluster) (
+              max by (etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[90s])
+                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[90s])
+              ) < 0.5
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= 3
+            )
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -1018,8 +1134,8 @@ groups:
           summary: etcd cluster is burning its write latency budget very fast.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last hour took
-            longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and
-            network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader).
+            longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader,
+            compare the members' CPU load and throttling, WAL fsync latency and peer RTT.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1034,6 +1150,13 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > 6 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio30m > 6 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m >= 4
+            unless on (etcd_cluster) (
+              max by (etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[10m])
+                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[10m])
+              ) < 0.5
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= 4
+            )
         for: 15m
         keep_firing_for: 2m
         labels:
@@ -1042,8 +1165,8 @@ groups:
           summary: etcd cluster is burning its write latency budget too fast.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took
-            longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and
-            network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader).
+            longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader,
+            compare the members' CPU load and throttling, WAL fsync latency and peer RTT.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1170,6 +1293,29 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+      - alert: EtcdWatchStarved
+        expr: |-
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info)
+        for: 1m
+        keep_firing_for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: Large range reads are delaying watches on an etcd endpoint.
+          description: >-
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range
+            reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or
+            3.5.8 and later), one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
+          runbook_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWatchStarved{{ end }}
+          dashboard_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+            etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdLearnerLagging
         expr: |-
           max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right

@@ -1,12 +1,18 @@
 # Alerts based on etcd's own metrics, scraped directly or through the exporter (/sd/etcd). They do not need the probe metrics.
 # Each member is evaluated separately. Clusters are identified by whichever of the job, cluster and etcd_cluster labels exist.
-# etcd's disk histograms have bucket boundaries at 1, 2, 4, 8, ... 512, 1024 ms. A p99 between two boundaries is interpolated.
+# etcd's bucket bounds double, starting at 1 ms for disks and 0.1 ms for peers. histogram_quantile() interpolates within a bucket, so steady
+# 142 ms commits give a p99 of 255 ms. The latency alerts therefore round the p99 down to its bucket's lower bound, and report that value. If the
+# p99 and the threshold share a bucket, the mean, which is exact, must exceed the threshold too.
+# A critical latency alert also needs a slow observation in the last 90s. That is longer than a minute, so a disk that stalls every minute
+# pages, and shorter than the "for" duration, so a single stall does not. A range without observations proves nothing, because the disk may hang.
 groups:
   - name: etcd-server
     rules:
       - alert: EtcdWalFsyncSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025, 0.025)
+              and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025
         for: 10m
         keep_firing_for: 2m
         labels:
@@ -17,9 +23,9 @@ groups:
           description: >-
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
-            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is
-            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk
-            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
+            least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the
+            disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
             member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
             disk (etcdctl move-leader).
           runbook_url: >-
@@ -33,7 +39,10 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdWalFsyncSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.5
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])) / 0.001)) < 0.5
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5, 0.5)
+              and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > 0.5
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -44,10 +53,10 @@ groups:
           description: >-
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
-            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is
-            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on the disk
-            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
+            least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on
+            the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
+            If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
             disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -60,7 +69,9 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdBackendCommitSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025, 0.025)
+              and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025
         for: 10m
         keep_firing_for: 2m
         labels:
@@ -72,9 +83,9 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
-            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk
-            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on
+            the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
+            If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
             disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -87,7 +98,10 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdBackendCommitSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.25
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])) / 0.001)) < 0.25
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25, 0.25)
+              and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > 0.25
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -99,9 +113,9 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
-            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on the disk
-            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on
+            the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
+            If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
             disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -168,9 +182,11 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+      # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
           increase(etcd_server_heartbeat_send_failures_total[15m]) > 3
+            and increase(etcd_server_heartbeat_send_failures_total[4m]) > 0
         for: 5m
         keep_firing_for: 2m
         labels:
@@ -182,9 +198,9 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) sent
-            {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes. Do now: Reduce other disk and CPU load on node
-            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If etcd has a
-            CPU limit, remove it.
+            {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes. Do now: Cause not determined. Check the WAL fsync
+            latency of member {{ or $labels.etcd_member $labels.instance }}, and the CPU load and throttling on node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -196,7 +212,9 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdPeerNetworkSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
+          0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= 0.15
+            or clamp_max(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15, 0.15)
+              and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
         for: 10m
         keep_firing_for: 2m
         labels:
@@ -208,10 +226,10 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 RTT to peer
-            {{ $labels.To }} is {{ $value | humanizeDuration }} over the last 5 minutes (threshold 150ms). Do now: Check the
-            network link of node
-            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. A 100 Mbit link,
-            interface errors or a saturated uplink slow down every write.
+            {{ $labels.To }} is at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 150ms). Do now: Check
+            the network link of node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} for errors and
+            saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -264,8 +282,8 @@ groups:
             Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) failed to send a snapshot to
-            peer {{ $labels.To }} in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It
-            needs twice the size of the database.
+            peer {{ $labels.To }} in the last 15 minutes. Do now: Cause not determined. Search the log output of both members for
+            database snapshot, and check that the receiver has free space for twice the size of the database.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -302,12 +320,12 @@ groups:
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
+      # Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp
         expr: |-
           last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
             / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes[5m]) > 0) > 0.95
-            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_quota_bytes
+            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0) > 0.95
         for: 1m
         keep_firing_for: 2m
         labels:

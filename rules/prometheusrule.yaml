@@ -106,20 +106,26 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+        # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
+        # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
         - alert: EtcdProbeStale
           expr: |-
-            max by (job, instance, etcd_cluster, etcd_endpoint, source) (etcd_probe_endpoint_configured)
-              unless on (job, instance, etcd_cluster, etcd_endpoint) sum by (job, instance, etcd_cluster, etcd_endpoint) (increase(etcd_probe_attempts_total[5m])) > 0
-          for: 5m
+            (
+              max by (job, instance, etcd_cluster, etcd_endpoint, source) (etcd_probe_endpoint_configured)
+                or on (job, instance, etcd_cluster, etcd_endpoint) group by (job, instance, etcd_cluster, etcd_endpoint) (etcd_probe_attempts_total)
+            )
+              unless on (job, instance, etcd_cluster, etcd_endpoint) (etcd_probe_success and on (job, instance, etcd_cluster, etcd_endpoint) increase(etcd_probe_attempts_total[9m]) > 0)
+          for: 1m
           keep_firing_for: 2m
           labels:
             severity: warning
           annotations:
-            summary: etcd-probe-exporter has stopped probing an endpoint.
+            summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
             description: >-
-              Exporter {{ $labels.instance }} has not probed endpoint {{ $labels.etcd_endpoint }} (cluster
-              {{ $labels.etcd_cluster }}) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the
-              exporter's CPU limit. If it has no limit, restart the exporter.
+              Exporter {{ $labels.instance }} has had no current probe result for endpoint {{ $labels.etcd_endpoint }} (cluster
+              {{ $labels.etcd_cluster }}) for 1 minute. It cannot report an outage, and its alerts may resolve although an outage
+              continues. Do now: Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter.
+              Meanwhile, run etcd-probe-exporter check to see the state of etcd.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -173,9 +179,20 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+        # The p90 is interpolated, so it must reach a bucket bound that is not below the threshold, or the mean must exceed the threshold too.
+        # The 5m range is shorter than the "for" duration, so the alert does not fire for a disk that has recovered.
         - alert: EtcdProbeDiskSlow
           expr: |-
             histogram_quantile(0.9, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[30m]))) > 0.025
+              and on (job, instance) (
+                histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[5m]))) >= scalar(
+                  vector(0.001) >= 0.025 or vector(0.005) >= 0.025 or vector(0.01) >= 0.025
+                    or vector(0.025) >= 0.025 or vector(0.05) >= 0.025 or vector(0.1) >= 0.025
+                    or vector(0.25) >= 0.025 or vector(0.5) >= 0.025 or vector(1) >= 0.025
+                    or vector(2.5) >= 0.025 or vector(5)
+                )
+                  or rate(etcd_probe_disk_sync_duration_seconds_sum[5m]) / rate(etcd_probe_disk_sync_duration_seconds_count[5m]) > 0.025
+              )
               or max by (job, instance) (etcd_probe_disk_in_flight_seconds) > 5
           for: 10m
           keep_firing_for: 2m
@@ -184,8 +201,8 @@ spec:
           annotations:
             summary: Disk probe reports a slow etcd disk.
             description: >-
-              Exporter {{ $labels.instance }}: the probe's synced writes to etcd's disk are taking {{ $value | humanizeDuration }}
-              (p90, or a write that is still blocked). Do now: Find the other processes that write to the disk of that node, and
+              Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than 25ms in
+              the last 30 minutes, or a write is blocked. Do now: Find the other processes that write to the disk of that node, and
               stop them or move them to another disk.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -298,24 +315,99 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+    # Which cluster each exporter probes. The etcd_cluster label is no proof, because it is "default" for every unnamed cluster.
+    - name: etcd-probe-identity
+      rules:
+        # The current revision according to each exporter whose linearizable reads work.
+        - record: instance:etcd_probe_member_revision:max
+          expr: |-
+            max by (job, instance, etcd_cluster, cluster_id) (
+              etcd_probe_member_info * on (job, instance, etcd_cluster, etcd_endpoint) group_left () max by (job, instance, etcd_cluster, etcd_endpoint) (etcd_probe_member_revision)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+                unless on (job, instance, etcd_cluster, etcd_endpoint) irate(etcd_probe_attempts_total{operation="get"}[5m]) == 0
+            )
+        # The time at which an exporter read from a cluster, labeled with one of its configured endpoints. Clusters that were bootstrapped with the
+        # same flags have the same ID. The cluster_id label is therefore left out if one exporter is behind the revision that another saw 90s ago.
+        - record: instance:etcd_probe_cluster_id:timestamp
+          expr: |-
+            time() * topk by (job, instance, etcd_cluster) (1,
+              group by (job, instance, etcd_cluster, cluster_id) (
+                etcd_probe_member_info
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="foreign"} == 1
+                  unless on (etcd_cluster, cluster_id)
+                    max by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max offset 90s)
+                      > min by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max)
+              )
+                or on (job, instance, etcd_cluster) group by (job, instance, etcd_cluster) (etcd_probe_member_info)
+            )
+              * on (job, instance, etcd_cluster) group_left (etcd_endpoint) topk by (job, instance, etcd_cluster) (1,
+                etcd_probe_endpoint_configured{source="configured"} or on (job, instance, etcd_cluster) group by (job, instance, etcd_cluster) (etcd_probe_member_info)
+              )
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+        - record: instance:etcd_probe_cluster_id:last_timestamp
+          expr: |-
+            topk by (job, instance, etcd_cluster) (1, last_over_time(instance:etcd_probe_cluster_id:timestamp[24h]))
+        # The cluster that an exporter last read from, unless the exporter has been given other endpoints since.
+        - record: instance:etcd_probe_cluster_id:info
+          expr: |-
+            group by (job, instance, etcd_cluster, cluster_id) (
+              instance:etcd_probe_cluster_id:last_timestamp{cluster_id!=""}
+                unless (
+                  instance:etcd_probe_cluster_id:last_timestamp{etcd_endpoint!=""}
+                    and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured
+                    unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_configured
+                )
+            )
+        # The member behind each endpoint. Gateways and proxies are excluded, because each exporter may reach a different member through them.
+        - record: instance:etcd_probe_member_id:info
+          expr: |-
+            topk by (job, instance, etcd_cluster, etcd_endpoint) (1, group by (job, instance, etcd_cluster, etcd_endpoint, member_id) (etcd_probe_endpoint_member_info)) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
     - name: etcd-probe-cluster
       rules:
-        # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed. A successful linearizable read proves
-        # that the cluster has a leader and quorum, so the cluster alerts ignore these exporters.
+        # Exporters that report an outage.
+        - record: instance:etcd_probe_cluster_failing:info
+          expr: |-
+            group by (job, instance, etcd_cluster) (
+              etcd_probe_cluster_writable == 0 or etcd_probe_cluster_success{operation="get"} == 0
+                or etcd_probe_cluster_failure_tolerance < 0 or etcd_probe_cluster_has_leader == 0
+            )
+        # Operations that succeeded for an exporter between its last two scrapes, each time within a second. The gauge alone is not enough: with a
+        # long interval or timeout, it stays 1 for minutes into an outage. A linearizable read proves that the cluster has a leader and quorum.
+        - record: cluster_id:etcd_probe_cluster_success:fresh
+          expr: |-
+            group by (etcd_cluster, cluster_id, operation) (
+              (
+                etcd_probe_cluster_success == 1
+                  unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_failing:info
+                  unless irate(etcd_probe_cluster_attempts_total[5m]) == 0
+                  unless irate(etcd_probe_cluster_duration_seconds_count[5m])
+                    > ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m])
+              ) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+            )
+        # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed.
         - record: instance:etcd_probe_cluster_reads_isolated:info
           expr: |-
             group by (job, instance, etcd_cluster) (
-              max by (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
-                and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+              (etcd_probe_cluster_success{operation="get"} == 0) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                and on (etcd_cluster, cluster_id, operation) cluster_id:etcd_probe_cluster_success:fresh
             )
-        # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
+        # With a 1m scrape interval, a single sample outlasts the "for" duration. The first "unless" clause then requires two bad samples in a row.
         - alert: EtcdClusterWritesFailing
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_writable unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
-              unless on (etcd_cluster) (
-                etcd_probe_cluster_writable == 0
-                  and max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4
-              )
+            max by (etcd_cluster) (
+              etcd_probe_cluster_writable == 0
+                unless (max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4)
+                unless on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_id:info
+                  and on (job, instance, etcd_cluster) (
+                    instance:etcd_probe_cluster_failing:info offset 30s
+                      or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                        (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                  )
+                  and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="put"}
+                )
+            )
           for: 30s
           keep_firing_for: 2m
           labels:
@@ -338,12 +430,19 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdClusterReadsFailing
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
-              unless on (etcd_cluster) (
-                etcd_probe_cluster_success{operation="get"} == 0
-                  and max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0
-                  and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4
-              )
+            max by (etcd_cluster) (
+              etcd_probe_cluster_success{operation="get"} == 0
+                unless (max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0 and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4)
+                unless on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_id:info
+                  and on (job, instance, etcd_cluster) (
+                    instance:etcd_probe_cluster_failing:info offset 30s
+                      or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                        (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                  )
+                  and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
+                )
+            )
           for: 30s
           keep_firing_for: 2m
           labels:
@@ -364,15 +463,22 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-        # An exporter that cannot reach a member underestimates the failure tolerance, so the highest value counts.
+        # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
         - alert: EtcdQuorumLost
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) < 0
-              unless on (etcd_cluster) (
-                etcd_probe_cluster_failure_tolerance < 0
-                  and max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0
-                  and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4
-              )
+            max by (etcd_cluster) (
+              etcd_probe_cluster_failure_tolerance < 0
+                unless (max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0 and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4)
+                unless on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_id:info
+                  and on (job, instance, etcd_cluster) (
+                    instance:etcd_probe_cluster_failing:info offset 30s
+                      or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                        (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                  )
+                  and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
+                )
+            )
           for: 30s
           keep_firing_for: 2m
           labels:
@@ -396,7 +502,18 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdNoLeader
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_has_leader unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
+            max by (etcd_cluster) (
+              etcd_probe_cluster_has_leader == 0
+                unless on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_id:info
+                  and on (job, instance, etcd_cluster) (
+                    instance:etcd_probe_cluster_failing:info offset 1m
+                      or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                        (instance:etcd_probe_cluster_failing:info offset 1m unless instance:etcd_probe_cluster_failing:info offset 2m)
+                  )
+                  and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
+                )
+            )
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -417,10 +534,16 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+        # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
         - alert: EtcdFaultToleranceExhausted
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
-              and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 2
+            max by (etcd_cluster) (
+              etcd_probe_cluster_failure_tolerance == 0
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_members{role="voter"} > 2
+                unless on (job, instance, etcd_cluster) (
+                  instance:etcd_probe_cluster_id:info and on (etcd_cluster, cluster_id) (etcd_probe_cluster_failure_tolerance > 0) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                )
+            )
           for: 5m
           keep_firing_for: 2m
           labels:
@@ -505,9 +628,17 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+        # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
+        # The 4m range is shorter than the "for" duration, so a single burst does not fire.
         - alert: EtcdFrequentLeaderChanges
           expr: |-
-            max by (etcd_cluster) (increase(etcd_probe_cluster_leader_changes_total[15m])) > 3.5
+            max by (etcd_cluster) (
+              max by (job, instance, etcd_cluster) (etcd_probe_cluster_raft_term - min_over_time(etcd_probe_cluster_raft_term[15m]))
+                > 3.5 + (
+                  max by (job, instance, etcd_cluster) (etcd_probe_cluster_members{role="voter"} > 3) - 3 or 0 * group by (job, instance, etcd_cluster) (etcd_probe_cluster_raft_term)
+                )
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_raft_term > min_over_time(etcd_probe_cluster_raft_term[4m])
+            )
           for: 5m
           keep_firing_for: 2m
           labels:
@@ -515,8 +646,9 @@ spec:
           annotations:
             summary: etcd cluster has frequent leader changes.
             description: >-
-              Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader changes in the last 15 minutes. Do now:
-              Compare the members on the Disk and network dashboard, and reduce the load on the slowest one.
+              Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader elections (raft term increases) in the last
+              15 minutes. Do now: Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network
+              dashboard, then check their CPU load and throttling.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -537,8 +669,8 @@ spec:
             summary: etcd members are at different raft terms.
             description: >-
               Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for 2 minutes (currently by {{ $value }}).
-              Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not
-              remove it.
+              Do now: Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove
+              it.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -651,41 +783,39 @@ spec:
                   )
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             )
-        # The subset that is available to another exporter. Endpoints are matched by address, because an exporter that has never connected does not
-        # know the member names. If none of an exporter's endpoints work, they are also matched by member, because addresses can differ by node.
+        # The subset whose member is available to another exporter.
         - record: instance:etcd_probe_endpoint_isolated:info
           expr: |-
             instance:etcd_probe_endpoint_down:info
-              and on (etcd_cluster, etcd_endpoint, node)
-                (etcd_probe_endpoint_state == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_endpoint_down:info) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-              or instance:etcd_probe_endpoint_down:info{etcd_member!=""}
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-                and on (etcd_cluster, etcd_member) (
-                  etcd_probe_endpoint_state{state="healthy"} == 1
-                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
-                ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-        # Operations that keep succeeding on an endpoint for at least one exporter. Gateways and proxies are excluded, because each exporter may
-        # reach a different member through them.
+              and on (job, instance, etcd_cluster, etcd_endpoint) (
+                instance:etcd_probe_member_id:info and on (etcd_cluster, cluster_id, member_id)
+                  (etcd_probe_endpoint_state == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_endpoint_down:info) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info
+              )
+        # Operations on a member that have succeeded for two minutes for some exporter, each time within a second, and did so again between its
+        # last two scrapes. The value is that exporter's probe rate.
         - record: etcd_endpoint:etcd_probe_success:steady
           expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node, operation) (
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node, cluster_id, member_id, operation) (
               (
-                min_over_time(etcd_probe_success[1m]) == 1
-                  and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
-                  unless on (job, instance, etcd_cluster, etcd_endpoint) avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
-                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} > 3
-                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_lease_info{trouble="not_renewed"}
-                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
-              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                rate(etcd_probe_attempts_total[2m])
+                  and min_over_time(etcd_probe_success[2m]) == 1
+                  and irate(etcd_probe_attempts_total[2m]) > 0
+                  unless rate(etcd_probe_duration_seconds_count[2m]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{le="1.0"}[2m])
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            )
+        # Operations that fail for an exporter but are steady for another. The offset ensures that the other exporter's latest success is newer
+        # than the failure. It must also probe about as often, or it could miss intermittent stalls.
+        - record: instance:etcd_probe_failure_isolated:info
+          expr: |-
+            group by (job, instance, etcd_cluster, etcd_endpoint, operation) (
+              (rate(etcd_probe_attempts_total[2m]) and min_over_time(etcd_probe_success[90s] offset 30s) == 0) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info
+                < on (etcd_cluster, cluster_id, member_id, operation) group_left ()
+                  1.5 * max by (etcd_cluster, cluster_id, member_id, operation) (etcd_endpoint:etcd_probe_success:steady)
             )
         - alert: EtcdProbeExporterIsolated
           expr: |-
             count by (job, instance, etcd_cluster) (
-              group by (job, instance, etcd_cluster, etcd_endpoint) (
-                instance:etcd_probe_endpoint_isolated:info
-                  or (min_over_time(etcd_probe_success[1m]) == 0) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-                    and on (etcd_cluster, etcd_endpoint, etcd_member, node, operation) etcd_endpoint:etcd_probe_success:steady
-              )
+              group by (job, instance, etcd_cluster, etcd_endpoint) (instance:etcd_probe_endpoint_isolated:info or instance:etcd_probe_failure_isolated:info)
             )
           for: 5m
           keep_firing_for: 2m
@@ -695,9 +825,8 @@ spec:
             summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
             description: >-
               Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed
-              for 5 minutes, but another exporter does not see these failures. The cause is likely this exporter's network path or
-              credentials. Do now: Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not
-              restart etcd because of this alert.
+              for 5 minutes, but the same members respond to another exporter. Do now: Read the failure reasons on this exporter's
+              status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -709,7 +838,8 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
         # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
-        # they cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that inhibits it.
+        # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
+        # inhibits it.
         - alert: EtcdEndpointWriteStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -718,6 +848,7 @@ spec:
                   etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"} == 1
                     or avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
                       and changes(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[15m]) > 2
+                      and max_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[90s]) == 1
                 )
                   unless on (job, instance, etcd_cluster, etcd_endpoint) (
                     etcd_probe_endpoint_stall_info{where="backend"} == 1
@@ -726,6 +857,7 @@ spec:
                   unless on (etcd_cluster) (
                     count by (etcd_cluster) (max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="apply_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info))
                       >= on (etcd_cluster) (max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 1)
+                      and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
                   )
                   or on (job, instance, etcd_cluster, etcd_endpoint) (
                     etcd_probe_endpoint_stall_info{where="backend"} == 1
@@ -739,8 +871,8 @@ spec:
                       and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
                   )
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="put"}
             )
-              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -780,10 +912,10 @@ spec:
                     min_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) == 0
                       and count_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) < 4
                   )
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="put"}
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             )
               and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
-              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
           for: 20s
           keep_firing_for: 2m
           labels:
@@ -808,8 +940,10 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdEndpointReadStalled
           expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="read_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="get"}
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
+              (etcd_probe_endpoint_state{state="read_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="get"}
+            )
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -834,8 +968,10 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdWatchStalled
           expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="watch_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="watch"}
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
+              (etcd_probe_endpoint_state{state="watch_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="watch"}
+            )
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -861,8 +997,10 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdLeaseFailing
           expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="lease"}
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
+              (etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="lease"}
+            )
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -935,29 +1073,6 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-        - alert: EtcdWatchStarved
-          expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-          for: 1m
-          keep_firing_for: 2m
-          labels:
-            severity: warning
-          annotations:
-            summary: Large range reads are delaying watches on an etcd endpoint.
-            description: >-
-              Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
-              cluster {{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range
-              reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or
-              3.5.8 and later), one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
-            runbook_url: >-
-              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
-              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
-              runbook EtcdWatchStarved{{ end }}
-            dashboard_url: >-
-              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
-              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdEndpointDown
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
@@ -986,9 +1101,11 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+        # The offset keeps a short history, as after an installation, from standing in for the whole range.
         - alert: EtcdProbeSlowWrites
           expr: |-
             min_over_time(etcd_endpoint:etcd_probe_put_slow:ratio5m[9m]) > 0.05
+              and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m
               or max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
           for: 1m
           keep_firing_for: 2m
@@ -1032,11 +1149,10 @@ spec:
             description: >-
               {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
               {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}){{ else }}A member of cluster
-              {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership, likely because its disk is
-              stalled. It cannot commit, so this is not a split brain. Do now: {{ range printf "topk(1,
-              etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
-              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
-              etcd-probe-exporter check to find the cause.{{ end }}
+              {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership. It cannot commit, so this
+              is not a split brain. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job,
+              instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1098,154 +1214,167 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
     - name: etcd-probe-error-budget
       rules:
-        # Each value is the lowest of the values of the exporters that are writing now and the total over all exporters. An exporter that is cut
-        # off therefore burns no budget. The total includes replaced exporters, so that a restart does not shorten the window.
+        # Each exporter's cluster writes, by window and result. The results overlap: fast writes also count as succeeded and attempted.
+        - record: instance:etcd_probe_cluster_puts:increase
+          expr: |-
+            label_replace(
+              label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])), "window", "5m", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])), "window", "30m", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])), "window", "1h", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[6h])), "window", "6h", "", ""),
+              "result", "attempted", "", ""
+            ) or label_replace(
+              label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))), "window", "5m", "", "")
+                or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m]))), "window", "30m", "", "")
+                or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))), "window", "1h", "", "")
+                or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[6h]))), "window", "6h", "", ""),
+              "result", "failed", "", ""
+            ) or label_replace(
+              label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_count[5m])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])
+                ), "window", "5m", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_count[30m])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])
+                ), "window", "30m", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_count[1h])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])
+                ), "window", "1h", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_count[6h])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])
+                ), "window", "6h", "", ""),
+              "result", "succeeded", "", ""
+            ) or label_replace(
+              label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])
+                ), "window", "5m", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])
+                ), "window", "30m", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h])
+                ), "window", "1h", "", "")
+                or label_replace(max by (job, instance, etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h])
+                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h])
+                ), "window", "6h", "", ""),
+              "result", "fast", "", ""
+            )
+        # Exporters whose fraction of failed or slow writes is over four times that of another exporter of the same cluster, so that the cluster
+        # is not the cause. The other exporter must be running and have about as many writes in the window as any.
+        - record: instance:etcd_probe_cluster_puts_isolated:info
+          expr: |-
+            group by (job, instance, etcd_cluster, window) (
+              (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                > on (etcd_cluster, cluster_id, window) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id, window) (
+                  (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                    and on (job, instance, etcd_cluster, window) instance:etcd_probe_cluster_puts:increase{result="attempted"} * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                      > on (etcd_cluster, cluster_id, window) group_left ()
+                        max by (etcd_cluster, cluster_id, window) (instance:etcd_probe_cluster_puts:increase{result="attempted"} * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info) / 1.5
+                )
+            )
+        # The writes of the remaining exporters. A running exporter inherits those of the same cluster's exporters that are gone, so that a
+        # restart does not shorten the window.
+        - record: instance:etcd_probe_cluster_puts:counted
+          expr: |-
+            (
+              (instance:etcd_probe_cluster_puts:increase and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                + on (etcd_cluster, cluster_id, window, result) group_left () sum by (etcd_cluster, cluster_id, window, result) (
+                  instance:etcd_probe_cluster_puts:increase * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
+                    unless on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
+                    unless on (job, instance, etcd_cluster, window) instance:etcd_probe_cluster_puts_isolated:info
+                )
+                or on (job, instance, etcd_cluster, window, result) instance:etcd_probe_cluster_puts:increase
+            )
+              unless on (job, instance, etcd_cluster, window) instance:etcd_probe_cluster_puts_isolated:info
+        # Each value is the highest of any exporter.
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
           expr: |-
-            min by (etcd_cluster) (
-              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="attempted"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
           expr: |-
-            min by (etcd_cluster) (
-              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="attempted"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
           expr: |-
-            min by (etcd_cluster) (
-              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="1h",result="failed"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="attempted"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
           expr: |-
-            min by (etcd_cluster) (
-              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="6h",result="failed"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="attempted"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
           expr: |-
-            min by (etcd_cluster) (
-              sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
             )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
           expr: |-
-            min by (etcd_cluster) (
-              sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
             )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
           expr: |-
-            min by (etcd_cluster) (
-              (
-                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
-              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+            max by (etcd_cluster) (
+              1 - instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
           expr: |-
-            min by (etcd_cluster) (
-              (
-                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
-              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+            max by (etcd_cluster) (
+              1 - instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
           expr: |-
-            min by (etcd_cluster) (
-              (
-                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
-                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
-              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+            max by (etcd_cluster) (
+              1 - instance:etcd_probe_cluster_puts:counted{window="1h",result="fast"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="succeeded"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
           expr: |-
-            min by (etcd_cluster) (
-              (
-                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
-                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
-              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
-                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+            max by (etcd_cluster) (
+              1 - instance:etcd_probe_cluster_puts:counted{window="6h",result="fast"}
+                / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="succeeded"} > 0)
             )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
           expr: |-
-            min by (etcd_cluster) (
-              (
-                max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
-                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                  or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]))
-                    - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
-                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
-                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
-                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])))
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"}
+                - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
             )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
           expr: |-
-            min by (etcd_cluster) (
-              (
-                max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
-                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                  or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]))
-                    - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
-                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
-                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
-                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])))
+            max by (etcd_cluster) (
+              instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"}
+                - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
             )
+        # Each "unless" clause drops a single burst that has ended: no bad write in a range shorter than the "for" duration, and no burn in the
+        # previous short window.
         - alert: EtcdWriteErrorBudgetBurn
           expr: |-
             etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > 14.4 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= 3
               unless on (etcd_cluster) (
-                etcd_probe_cluster_success{operation="get"} == 1
-                  and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-                  unless on (etcd_cluster) (
-                    etcd_probe_cluster_success{operation="get"} == 1
-                      and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                  )
+                sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s])) == 0
+                  unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= 3
               )
           for: 2m
           keep_firing_for: 2m
@@ -1272,12 +1401,8 @@ spec:
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > 6 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= 5
               unless on (etcd_cluster) (
-                etcd_probe_cluster_success{operation="get"} == 1
-                  and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-                  unless on (etcd_cluster) (
-                    etcd_probe_cluster_success{operation="get"} == 1
-                      and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-                  )
+                sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[10m])) == 0
+                  unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= 5
               )
           for: 15m
           keep_firing_for: 2m
@@ -1303,6 +1428,13 @@ spec:
             etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > 14.4 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio5m > 14.4 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m >= 3
+              unless on (etcd_cluster) (
+                max by (etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_count[90s])
+                    - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[90s])
+                ) < 0.5
+                  unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= 3
+              )
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -1311,8 +1443,8 @@ spec:
             summary: etcd cluster is burning its write latency budget very fast.
             description: >-
               Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last hour took
-              longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and
-              network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader).
+              longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader,
+              compare the members' CPU load and throttling, WAL fsync latency and peer RTT.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1327,6 +1459,13 @@ spec:
             etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > 6 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio30m > 6 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m >= 4
+              unless on (etcd_cluster) (
+                max by (etcd_cluster) (
+                  increase(etcd_probe_cluster_put_excess_seconds_count[10m])
+                    - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[10m])
+                ) < 0.5
+                  unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= 4
+              )
           for: 15m
           keep_firing_for: 2m
           labels:
@@ -1335,8 +1474,8 @@ spec:
             summary: etcd cluster is burning its write latency budget too fast.
             description: >-
               Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took
-              longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and
-              network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader).
+              longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader,
+              compare the members' CPU load and throttling, WAL fsync latency and peer RTT.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1463,6 +1602,29 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+        - alert: EtcdWatchStarved
+          expr: |-
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info)
+          for: 1m
+          keep_firing_for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: Large range reads are delaying watches on an etcd endpoint.
+            description: >-
+              Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+              cluster {{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range
+              reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or
+              3.5.8 and later), one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
+            runbook_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+              }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+              runbook EtcdWatchStarved{{ end }}
+            dashboard_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdLearnerLagging
           expr: |-
             max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
@@ -1624,7 +1786,9 @@ spec:
       rules:
         - alert: EtcdWalFsyncSlow
           expr: |-
-            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025
+            0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
+              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025, 0.025)
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025
           for: 10m
           keep_firing_for: 2m
           labels:
@@ -1635,9 +1799,9 @@ spec:
             description: >-
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
-              {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is
-              {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk
-              of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+              {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
+              least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the
+              disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
               member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
@@ -1651,7 +1815,10 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdWalFsyncSlow
           expr: |-
-            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+            0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.5
+              unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])) / 0.001)) < 0.5
+              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5, 0.5)
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > 0.5
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -1662,10 +1829,10 @@ spec:
             description: >-
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
-              {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is
-              {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on the disk
-              of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+              {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
+              least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on
+              the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
+              If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -1678,7 +1845,9 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdBackendCommitSlow
           expr: |-
-            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
+            0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
+              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025, 0.025)
+                and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025
           for: 10m
           keep_firing_for: 2m
           labels:
@@ -1690,9 +1859,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
-              {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk
-              of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+              at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on
+              the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
+              If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -1705,7 +1874,10 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdBackendCommitSlow
           expr: |-
-            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+            0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.25
+              unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])) / 0.001)) < 0.25
+              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25, 0.25)
+                and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > 0.25
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -1717,9 +1889,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
-              {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on the disk
-              of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+              at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on
+              the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
+              If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -1786,9 +1958,11 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+        # The 4m range is shorter than the "for" duration, so a single stall does not fire.
         - alert: EtcdHeartbeatsLate
           expr: |-
             increase(etcd_server_heartbeat_send_failures_total[15m]) > 3
+              and increase(etcd_server_heartbeat_send_failures_total[4m]) > 0
           for: 5m
           keep_firing_for: 2m
           labels:
@@ -1800,9 +1974,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) sent
-              {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes. Do now: Reduce other disk and CPU load on node
-              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If etcd has a
-              CPU limit, remove it.
+              {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes. Do now: Cause not determined. Check the WAL fsync
+              latency of member {{ or $labels.etcd_member $labels.instance }}, and the CPU load and throttling on node
+              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1814,7 +1988,9 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdPeerNetworkSlow
           expr: |-
-            histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
+            0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= 0.15
+              or clamp_max(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15, 0.15)
+                and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
           for: 10m
           keep_firing_for: 2m
           labels:
@@ -1826,10 +2002,10 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 RTT to peer
-              {{ $labels.To }} is {{ $value | humanizeDuration }} over the last 5 minutes (threshold 150ms). Do now: Check the
-              network link of node
-              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. A 100 Mbit link,
-              interface errors or a saturated uplink slow down every write.
+              {{ $labels.To }} is at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 150ms). Do now: Check
+              the network link of node
+              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} for errors and
+              saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1882,8 +2058,8 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) failed to send a snapshot to
-              peer {{ $labels.To }} in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It
-              needs twice the size of the database.
+              peer {{ $labels.To }} in the last 15 minutes. Do now: Cause not determined. Search the log output of both members for
+              database snapshot, and check that the receiver has free space for twice the size of the database.
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1920,12 +2096,12 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-        # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
+        # Skipped while the probe-based rule applies to the same endpoint.
         - alert: EtcdDatabaseFillingUp
           expr: |-
             last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
               / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes[5m]) > 0) > 0.95
-              unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_quota_bytes
+              unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0) > 0.95
           for: 1m
           keep_firing_for: 2m
           labels:

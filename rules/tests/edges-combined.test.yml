@@ -28,6 +28,7 @@ tests:
   - name: 'EtcdDatabaseFillingUp: fires only once when the exporter also reports the endpoint''s quota'
     interval: 15s
     input_series:
+      - { series: 'etcd_probe_member_db_size_bytes{etcd_cluster="known",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1960000000+83333x200' }
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="known-a:1",job="etcd",etcd_cluster="known",etcd_endpoint="a:2379"}', values: '1960000000+83333x200' }
       - { series: 'etcd_server_quota_backend_bytes{instance="known-a:1",job="etcd",etcd_cluster="known",etcd_endpoint="a:2379"}', values: '2000000000x200' }
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="known-b:1",job="etcd",etcd_cluster="known",etcd_endpoint="b:2379"}', values: '1960000000+83333x200' }
@@ -50,6 +51,18 @@ tests:
           - { labels: '{instance="known-b:1"}', value: 1 }
           - { labels: '{instance="new-a:1"}', value: 1 }
           - { labels: '{instance="new-b:1"}', value: 1 }
+  - name: 'EtcdDatabaseFillingUp: pages although an exporter reports a smaller database under the same labels'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="a:1",job="etcd",etcd_cluster="default",etcd_endpoint="a:2379"}', values: '1960000000x8' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="a:1",job="etcd",etcd_cluster="default",etcd_endpoint="a:2379"}', values: '2000000000x8' }
+      - { series: 'etcd_probe_member_db_size_bytes{etcd_cluster="default",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1000000x8' }
+      - { series: 'etcd_probe_member_db_quota_bytes{etcd_cluster="default",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '2000000000x8' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing",severity="critical"}) > bool 0'
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{instance="a:1"}', value: 1 }
   - name: 'A quota of -1 is treated as no quota'
     interval: 1m
     input_series:

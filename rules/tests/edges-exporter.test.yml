@@ -16,17 +16,20 @@ tests:
           - { labels: '{instance="x:10379",severity="warning"}', value: 1 }
       - expr: 'count by (instance, severity) (ALERTS{alertname="EtcdProbeConfigRefused",alertstate="firing"})'
         eval_time: 30m
-  - name: 'EtcdProbeDiskSlow: fires for a p90 above 25ms or for a blocked write'
+  - name: 'EtcdProbeDiskSlow: fires for a p90 above 25ms or for a blocked write, and not after the disk has recovered'
     interval: 1m
     input_series:
-      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.016"}', values: '0+5x60' }
-      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.032"}', values: '0+5x60' }
-      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.064"}', values: '0+6x60' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.01"}', values: '0+5x60' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.025"}', values: '0+5x60' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.05"}', values: '0+6x60' }
       - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="+Inf"}', values: '0+6x60' }
-      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="fine:10379",le="0.016"}', values: '0+6x60' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="fine:10379",le="0.01"}', values: '0+6x60' }
       - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="fine:10379",le="+Inf"}', values: '0+6x60' }
       - { series: 'etcd_probe_disk_in_flight_seconds{job="any",instance="fine:10379"}', values: '0x60' }
       - { series: 'etcd_probe_disk_in_flight_seconds{job="any",instance="hangs:10379"}', values: '0x20 0+60x40' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="recovered:10379",le="0.025"}', values: '0x3 6+6x56' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="recovered:10379",le="0.05"}', values: '0+6x60' }
+      - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="recovered:10379",le="+Inf"}', values: '0+6x60' }
     promql_expr_test:
       - expr: 'count by (instance, severity) (ALERTS{alertname="EtcdProbeDiskSlow",alertstate="firing"})'
         eval_time: 20m
@@ -69,6 +72,11 @@ tests:
   - name: 'EtcdProbeStale: probe attempts are matched by exporter and endpoint'
     interval: 15s
     input_series:
+      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",operation="put"}', values: '1x400' }
+      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="other",instance="x:10379",operation="put"}', values: '1x400' }
+      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="y:10379",operation="put"}', values: '1x400' }
+      - { series: 'etcd_probe_success{etcd_cluster="other",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",operation="put"}', values: '1x400' }
+      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",operation="put"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="other",instance="x:10379",source="configured"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="y:10379",source="configured"}', values: '1x400' }

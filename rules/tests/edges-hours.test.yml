@@ -21,14 +21,10 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="less in minutes",operation="put",reason="timeout",job="any",instance="x"}', values: '0+2.5x100 250.6+0.6x99' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="less in minutes",operation="put",reason="timeout",job="any",instance="y"}', values: '0+2.5x100 250.6+0.6x99' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.4x200' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="y"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="few",operation="put",reason="timeout",job="any",instance="y"}', values: '0+0.4x200' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+2x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="too few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.2x200' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="y"}', values: '0+2x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="too few",operation="put",reason="timeout",job="any",instance="y"}', values: '0+0.2x200' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.8x200' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+4x400' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="too few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.4x200' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="critical"}) > bool 0'
         eval_time: 1h48m
@@ -69,14 +65,10 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="less in minutes",operation="put",reason="timeout",job="any",instance="x"}', values: '0+1x90 90.25+0.25x199' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="less in minutes",operation="put",reason="timeout",job="any",instance="y"}', values: '0+1x90 90.25+0.25x199' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.1x300' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="y"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="few",operation="put",reason="timeout",job="any",instance="y"}', values: '0+0.1x300' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+1x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="too few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.05x300' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="y"}', values: '0+1x400' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="too few",operation="put",reason="timeout",job="any",instance="y"}', values: '0+0.05x300' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.2x300' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+2x400' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="too few",operation="put",reason="timeout",job="any",instance="x"}', values: '0+0.1x300' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteErrorBudgetBurn",alertstate="firing",severity="warning"}) > bool 0'
         eval_time: 1h52m
@@ -109,14 +101,10 @@ tests:
       - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="x"}', values: '0+47.5x100 4799.4+49.4x99' }
       - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="y"}', values: '0+47.5x100 4799.4+49.4x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="x"}', values: '0+5.6x200' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="y"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="y"}', values: '0+5.6x200' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+2x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="x"}', values: '0+1.8x200' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="y"}', values: '0+2x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="y"}', values: '0+1.8x200' }
+      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
+      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="x"}', values: '0+11.2x200' }
+      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+4x400' }
+      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="x"}', values: '0+3.6x200' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="critical"}) > bool 0'
         eval_time: 1h48m
@@ -157,14 +145,10 @@ tests:
       - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="x"}', values: '0+49x90 4459.75+49.75x199' }
       - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="y"}', values: '0+49x90 4459.75+49.75x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="x"}', values: '0+5.9x300' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="y"}', values: '0+6x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="y"}', values: '0+5.9x300' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+1x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="x"}', values: '0+0.95x300' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="y"}', values: '0+1x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="y"}', values: '0+0.95x300' }
+      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
+      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="x"}', values: '0+11.8x300' }
+      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+2x400' }
+      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="x"}', values: '0+1.9x300' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="warning"}) > bool 0'
         eval_time: 1h52m

@@ -2,91 +2,209 @@
 rule_files: [../etcd-server.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'EtcdWalFsyncSlow (warning): fires for a p99 above the threshold and not below it'
+  - name: 'EtcdWalFsyncSlow (warning): fires for steady latencies above the threshold, and not for those below it in the same bucket'
     interval: 15s
     input_series:
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.016"}', values: '0+92x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.032"}', values: '0+100x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.016"}', values: '0+98.6667x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.032"}', values: '0+100x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below",job="etcd",le="0.016"}', values: '0x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below",job="etcd",le="0.032"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="below",job="etcd"}', values: '0+2.4x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="below",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above",job="etcd",le="0.016"}', values: '0x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above",job="etcd",le="0.032"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="above",job="etcd"}', values: '0+2.6x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="above",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.016"}', values: '0+98x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.032"}', values: '0+98x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.064"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="two-percent",job="etcd"}', values: '0+0.096x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="two-percent",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="0.016"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="0.032"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="0.064"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="rare",job="etcd"}', values: '0+0.032x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="rare",job="etcd"}', values: '0+100x60' }
     promql_expr_test:
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="warning"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="warning"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m15s
         exp_samples:
-          - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdWalFsyncSlow (critical): fires for a p99 above the threshold and not below it'
+          - { labels: '{instance="above"}', value: 1 }
+          - { labels: '{instance="two-percent"}', value: 1 }
+  - name: 'EtcdWalFsyncSlow (critical): fires for steady latencies above the threshold, and not for those below it in the same bucket'
     interval: 15s
     input_series:
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.512"}', values: '0+98.7925x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="1.024"}', values: '0+100x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.256"}', values: '0+97.7143x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.512"}', values: '0+100x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below",job="etcd",le="0.256"}', values: '0x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below",job="etcd",le="0.512"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="below",job="etcd"}', values: '0+49x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="below",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above",job="etcd",le="0.256"}', values: '0x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above",job="etcd",le="0.512"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="above",job="etcd"}', values: '0+50.5x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="above",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.256"}', values: '0+98x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.512"}', values: '0+98x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="1.024"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="two-percent",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="two-percent",job="etcd"}', values: '0+1.536x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="two-percent",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="0.256"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="0.512"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="1.024"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="rare",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="rare",job="etcd"}', values: '0+0.512x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="rare",job="etcd"}', values: '0+100x60' }
     promql_expr_test:
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}[1h]))'
         eval_time: 2m
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}[1h]))'
         eval_time: 2m15s
         exp_samples:
-          - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdBackendCommitSlow (warning): fires for a p99 above the threshold and not below it'
+          - { labels: '{instance="above"}', value: 1 }
+          - { labels: '{instance="two-percent"}', value: 1 }
+  - name: 'EtcdBackendCommitSlow (warning): fires for steady latencies above the threshold, and not for those below it in the same bucket'
     interval: 15s
     input_series:
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.016"}', values: '0+92x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.032"}', values: '0+100x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.016"}', values: '0+98.6667x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.032"}', values: '0+100x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below",job="etcd",le="0.016"}', values: '0x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below",job="etcd",le="0.032"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="below",job="etcd"}', values: '0+2.4x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="below",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above",job="etcd",le="0.016"}', values: '0x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above",job="etcd",le="0.032"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="above",job="etcd"}', values: '0+2.6x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="above",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.016"}', values: '0+98x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.032"}', values: '0+98x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.064"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="two-percent",job="etcd"}', values: '0+0.096x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="two-percent",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="0.016"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="0.032"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="0.064"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="rare",job="etcd"}', values: '0+0.032x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="rare",job="etcd"}', values: '0+100x60' }
     promql_expr_test:
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="warning"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="warning"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m15s
         exp_samples:
-          - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdBackendCommitSlow (critical): fires for a p99 above the threshold and not below it'
+          - { labels: '{instance="above"}', value: 1 }
+          - { labels: '{instance="two-percent"}', value: 1 }
+  - name: 'EtcdBackendCommitSlow (critical): fires for steady latencies above the threshold, and not for those below it in the same bucket'
     interval: 15s
     input_series:
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.256"}', values: '0+98.7925x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.512"}', values: '0+100x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.128"}', values: '0+97.7143x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.256"}', values: '0+100x400' }
-      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below",job="etcd",le="0.128"}', values: '0x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below",job="etcd",le="0.256"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="below",job="etcd"}', values: '0+14.2x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="below",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above",job="etcd",le="0.128"}', values: '0x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above",job="etcd",le="0.256"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="above",job="etcd"}', values: '0+25.3x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="above",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.128"}', values: '0+98x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.256"}', values: '0+98x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="0.512"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="two-percent",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="two-percent",job="etcd"}', values: '0+0.768x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="two-percent",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="0.128"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="0.256"}', values: '0+99.5x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="0.512"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="rare",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="rare",job="etcd"}', values: '0+0.256x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="rare",job="etcd"}', values: '0+100x60' }
     promql_expr_test:
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"}[1h]))'
         eval_time: 2m
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"}[1h]))'
         eval_time: 2m15s
         exp_samples:
-          - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdPeerNetworkSlow (warning): fires for a p99 above the threshold and not below it'
+          - { labels: '{instance="above"}', value: 1 }
+          - { labels: '{instance="two-percent"}', value: 1 }
+  - name: 'EtcdPeerNetworkSlow (warning): fires for steady latencies above the threshold, and not for those below it in the same bucket'
     interval: 15s
     input_series:
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="0.1024"}', values: '0+95.871x400' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="0.2048"}', values: '0+100x400' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below:1",job="etcd",le="0.1024"}', values: '0+98.7925x400' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below:1",job="etcd",le="0.2048"}', values: '0+100x400' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below",job="etcd",le="0.1024"}', values: '0x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below",job="etcd",le="0.2048"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_sum{instance="below",job="etcd"}', values: '0+11.7x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_count{instance="below",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above",job="etcd",le="0.1024"}', values: '0x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above",job="etcd",le="0.2048"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_sum{instance="above",job="etcd"}', values: '0+16x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_count{instance="above",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="two-percent",job="etcd",le="0.1024"}', values: '0+98x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="two-percent",job="etcd",le="0.2048"}', values: '0+98x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="two-percent",job="etcd",le="0.4096"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="two-percent",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_sum{instance="two-percent",job="etcd"}', values: '0+0.6144x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_count{instance="two-percent",job="etcd"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="0.1024"}', values: '0+99.5x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="0.2048"}', values: '0+99.5x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="0.4096"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_sum{instance="rare",job="etcd"}', values: '0+0.2048x60' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_count{instance="rare",job="etcd"}', values: '0+100x60' }
     promql_expr_test:
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m
-      - expr: 'count by (instance) (ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}) > bool 0'
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m15s
         exp_samples:
-          - { labels: '{instance="above:1"}', value: 1 }
+          - { labels: '{instance="above"}', value: 1 }
+          - { labels: '{instance="two-percent"}', value: 1 }
+  - name: 'EtcdWalFsyncSlow (critical): fires for a slow disk that then hangs'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="hangs",job="etcd",le="0.512"}', values: '0x60' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="hangs",job="etcd",le="1.024"}', values: '0 5 10x58' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="hangs",job="etcd",le="+Inf"}', values: '0 5 10x58' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="hangs",job="etcd"}', values: '0 4 8x58' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="hangs",job="etcd"}', values: '0 5 10x58' }
+    promql_expr_test:
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 2m15s
+        exp_samples:
+          - { labels: '{instance="hangs"}', value: 1 }
+  - name: 'EtcdWalFsyncSlow (critical): fires although the 90s range holds a single scrape'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",job="etcd",le="0.512"}', values: '0x9' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",job="etcd",le="1.024"}', values: '0+50x9' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",job="etcd",le="+Inf"}', values: '0+50x9' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="slow",job="etcd"}', values: '0+40x9' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="slow",job="etcd"}', values: '0+50x9' }
+    promql_expr_test:
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{instance="slow"}', value: 1 }
+  - name: 'EtcdHeartbeatsLate: does not fire for a single burst'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_server_heartbeat_send_failures_total{instance="burst",job="etcd"}', values: '0x4 20 38x60' }
+    promql_expr_test:
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdHeartbeatsLate",alertstate="firing",severity="warning"}[1h]))'
+        eval_time: 15m
   - name: 'EtcdHeartbeatsLate: fires after five minutes for more than three late heartbeats in 15m'
     interval: 15s
     input_series:
-      - { series: 'etcd_server_heartbeat_send_failures_total{instance="four:1",job="etcd"}', values: '0x8 4x100' }
-      - { series: 'etcd_server_heartbeat_send_failures_total{instance="two:1",job="etcd"}', values: '0x8 2x100' }
+      - { series: 'etcd_server_heartbeat_send_failures_total{instance="four:1",job="etcd"}', values: '0x8 4x11 5x88' }
+      - { series: 'etcd_server_heartbeat_send_failures_total{instance="two:1",job="etcd"}', values: '0x8 1x11 2x88' }
     promql_expr_test:
       - expr: 'count by (instance) (ALERTS{alertname="EtcdHeartbeatsLate",alertstate="firing"}) > bool 0'
         eval_time: 7m

@@ -238,6 +238,10 @@ tests:
   - name: 'EtcdEndpointWriteStalled: apply stalls with members on one host, sidecars that share an address, and a single-member cluster'
     interval: 15s
     input_series:
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="host",job="any",instance="x:10379"}', values: '0x400' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="sidecars",job="any",instance="x:10379"}', values: '0x400' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="lone",job="any",instance="x:10379"}', values: '0x400' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="two",job="any",instance="x:10379"}', values: '0x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="host",etcd_endpoint="a:1",job="any",instance="x:10379",source="configured"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="host",etcd_endpoint="a:2",job="any",instance="x:10379",source="configured"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="host",etcd_endpoint="a:3",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -483,43 +487,17 @@ tests:
         eval_time: 20m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="a:2379",node="a"}', value: 1 }
-  - name: 'EtcdClusterWritesFailing, EtcdClusterReadsFailing, EtcdNoLeader: do not fire while one exporter sees a healthy cluster'
+  - name: 'EtcdQuorumLost, EtcdFaultToleranceExhausted: an exporter that reaches more members of the same cluster takes precedence'
     interval: 15s
     input_series:
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="sick",job="any",instance="x:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="sick",operation="get",job="any",instance="x:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="sick",job="any",instance="x:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="sick",job="any",instance="y:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="sick",operation="get",job="any",instance="y:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="sick",job="any",instance="y:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="disputed",job="any",instance="x:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="disputed",operation="get",job="any",instance="x:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="disputed",job="any",instance="x:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="disputed",job="any",instance="y:10379"}', values: '1x400' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="disputed",operation="get",job="any",instance="y:10379"}', values: '1x400' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="disputed",job="any",instance="y:10379"}', values: '1x400' }
-    promql_expr_test:
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdClusterWritesFailing",alertstate="firing"}) > bool 0'
-        eval_time: 15s
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdClusterWritesFailing",alertstate="firing"}) > bool 0'
-        eval_time: 30s
-        exp_samples:
-          - { labels: '{etcd_cluster="sick"}', value: 1 }
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdClusterReadsFailing",alertstate="firing"}) > bool 0'
-        eval_time: 15s
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdClusterReadsFailing",alertstate="firing"}) > bool 0'
-        eval_time: 30s
-        exp_samples:
-          - { labels: '{etcd_cluster="sick"}', value: 1 }
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdNoLeader",alertstate="firing"}) > bool 0'
-        eval_time: 45s
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdNoLeader",alertstate="firing"}) > bool 0'
-        eval_time: 1m
-        exp_samples:
-          - { labels: '{etcd_cluster="sick"}', value: 1 }
-  - name: 'EtcdQuorumLost, EtcdFaultToleranceExhausted: use the highest failure tolerance that any exporter reports'
-    interval: 15s
-    input_series:
+      - { series: 'etcd_probe_member_info{etcd_cluster="last",etcd_endpoint="a:1",cluster_id="c1",job="any",instance="x:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="last",operation="get",job="any",instance="x:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="last",etcd_endpoint="a:1",cluster_id="c1",job="any",instance="y:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="last",operation="get",job="any",instance="y:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="calm",etcd_endpoint="a:1",cluster_id="c1",job="any",instance="x:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="calm",operation="get",job="any",instance="x:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="calm",etcd_endpoint="a:1",cluster_id="c1",job="any",instance="y:10379"}', values: '1x400' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="calm",operation="get",job="any",instance="y:10379"}', values: '1x400' }
       - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="lost",job="any",instance="x:10379"}', values: '-1x400' }
       - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="lost",job="any",instance="y:10379"}', values: '-2x400' }
       - { series: 'etcd_probe_cluster_members{etcd_cluster="lost",role="voter",job="any",instance="x:10379"}', values: '3x400' }
@@ -531,7 +509,7 @@ tests:
       - { series: 'etcd_probe_cluster_members{etcd_cluster="two",role="voter",job="any",instance="x:10379"}', values: '2x400' }
       - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="calm",job="any",instance="x:10379"}', values: '1x400' }
       - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="calm",job="any",instance="y:10379"}', values: '0x400' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="calm",role="voter",job="any",instance="x:10379"}', values: '3x400' }
+      - { series: 'etcd_probe_cluster_members{etcd_cluster="calm",role="voter",job="any",instance="y:10379"}', values: '3x400' }
       - { series: 'etcd_probe_cluster_members{etcd_cluster="last",role="voter",job="any",instance="y:10379"}', values: '1x400' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdQuorumLost",alertstate="firing"}) > bool 0'
@@ -616,18 +594,6 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="a:2379",node="a"}', value: 1 }
           - { labels: '{etcd_cluster="other",etcd_endpoint="b:2379",node="b"}', value: 1 }
           - { labels: '{etcd_cluster="hidden"}', value: 1 }
-  - name: 'EtcdFrequentLeaderChanges: uses the highest count that any exporter reports'
-    interval: 15s
-    input_series:
-      - { series: 'etcd_probe_cluster_leader_changes_total{etcd_cluster="prod",job="any",instance="x:10379"}', values: '0x8 4x200' }
-      - { series: 'etcd_probe_cluster_leader_changes_total{etcd_cluster="prod",job="any",instance="y:10379"}', values: '0x200' }
-    promql_expr_test:
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdFrequentLeaderChanges",alertstate="firing"}) > bool 0'
-        eval_time: 7m
-      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdFrequentLeaderChanges",alertstate="firing"}) > bool 0'
-        eval_time: 7m30s
-        exp_samples:
-          - { labels: '{etcd_cluster="prod"}', value: 1 }
   - name: 'EtcdAlarmNoSpace: fires per member and cluster, for an unprobed member, and from the endpoint state alone'
     interval: 15s
     input_series:
@@ -819,6 +785,10 @@ tests:
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",state="slow"}', values: '1x40' }
       - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",cause="slow_way",first_step="Check the network path."}', values: '1x40' }
       - { series: 'etcd_endpoint:etcd_probe_put_slow:ratio5m{etcd_cluster="prod",etcd_endpoint="b:2379",node="b"}', values: '0.5x40' }
+      - { series: 'etcd_endpoint:etcd_probe_put_slow:ratio5m{etcd_cluster="prod",etcd_endpoint="c:2379",node="c"}', values: '0.5x19 0x20' }
+    promql_expr_test:
+      - expr: 'ALERTS{alertname="EtcdProbeSlowWrites",etcd_endpoint="c:2379"}'
+        eval_time: 3m
     alert_rule_test:
       - eval_time: 3m
         alertname: EtcdLeaseFailing
@@ -829,7 +799,7 @@ tests:
               description: "Endpoint a:2379 (node a, cluster prod): lease renewals have failed for 2 minutes, although writes succeed. Its clients lose their locks when their leases expire. Do now: Wait for the leader."
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 3m
+      - eval_time: 10m
         alertname: EtcdProbeSlowWrites
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }

@@ -108,61 +108,38 @@ tests:
         alertname: EtcdProbeExporterDown
       - eval_time: 30m
         alertname: EtcdProbeExporterDown
-  - name: 'EtcdProbeStale fires for the endpoint that is no longer probed and for the cluster whose series vanished'
+  - name: 'EtcdProbeStale fires a minute after evaluations stop or results expire, and resolves'
     interval: 15s
     input_series:
-      - series: 'etcd_probe_endpoint_member_info{etcd_cluster="gone",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
-      - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
-      - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
-      - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x200'
-      - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x200'
-      - series: 'etcd_probe_endpoint_configured{etcd_cluster="gone",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x200'
-      - series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="a:2379",operation="put",instance="x:10379",job="any"}'
-        values: '0+3x20 60x80 60+3x100'
-      - series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="b:2379",operation="put",instance="x:10379",job="any"}'
-        values: '0+3x200'
-      - series: 'etcd_probe_exporter_build_info{version="1",revision="r",job="any",instance="x:10379"}'
-        values: '1x200'
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="unevaluated",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x7 stale _x11 1x20' }
+      - { series: 'etcd_probe_success{etcd_cluster="unevaluated",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="get"}', values: '1x7 stale _x11 1x20' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="unevaluated",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="get"}', values: '0+3x40' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="unprobed",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x40' }
+      - { series: 'etcd_probe_success{etcd_cluster="unprobed",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="get"}', values: '1x7 stale _x11 1x20' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="unprobed",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="get"}', values: '0+3x7 21x11 24+3x20' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="failing",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x40' }
+      - { series: 'etcd_probe_success{etcd_cluster="failing",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="get"}', values: '0x40' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="failing",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="get"}', values: '0+3x40' }
     alert_rule_test:
-      - eval_time: 13m
+      - eval_time: 2m45s
+        alertname: EtcdProbeStale
+      - eval_time: 3m
         alertname: EtcdProbeStale
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: gone, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
+          - exp_labels: { severity: warning, etcd_cluster: unevaluated, etcd_endpoint: 'a:2379', job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "etcd-probe-exporter has stopped probing an endpoint."
-              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster gone) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+              summary: "etcd-probe-exporter has stopped probing or evaluating an endpoint."
+              description: "Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unevaluated) for 1 minute. It cannot report an outage, and its alerts may resolve although an outage continues. Do now: Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
               dashboard_url: "/d/etcd-probe-overview"
-      - eval_time: 17m
+          - exp_labels: { severity: warning, etcd_cluster: unprobed, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
+            exp_annotations:
+              summary: "etcd-probe-exporter has stopped probing or evaluating an endpoint."
+              description: "Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unprobed) for 1 minute. It cannot report an outage, and its alerts may resolve although an outage continues. Do now: Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
+              dashboard_url: "/d/etcd-probe-overview"
+      - eval_time: 9m
         alertname: EtcdProbeStale
-        exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
-            exp_annotations:
-              summary: "etcd-probe-exporter has stopped probing an endpoint."
-              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster prod) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
-              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
-              dashboard_url: "/d/etcd-probe-overview"
-          - exp_labels: { severity: warning, etcd_cluster: gone, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
-            exp_annotations:
-              summary: "etcd-probe-exporter has stopped probing an endpoint."
-              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster gone) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
-              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
-              dashboard_url: "/d/etcd-probe-overview"
-      - eval_time: 40m
-        alertname: EtcdProbeStale
-        exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: gone, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
-            exp_annotations:
-              summary: "etcd-probe-exporter has stopped probing an endpoint."
-              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster gone) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
-              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
-              dashboard_url: "/d/etcd-probe-overview"
   - name: 'EtcdProbeInternalError fires for the component with new errors, ignores old errors, and resolves'
     interval: 15s
     input_series:

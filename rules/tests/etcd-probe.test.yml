@@ -629,7 +629,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd member is a stale leader."
-              description: "Endpoint a:2379 (member m-a, node a, cluster prod) still claims to be the leader after losing leadership, likely because its disk is stalled. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check to find the cause."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdStaleLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2m45s
@@ -659,12 +659,12 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 11m
         alertname: EtcdNoLeader
-  - name: 'EtcdFrequentLeaderChanges fires on the fourth change in 15 minutes, and not on the third'
+  - name: 'EtcdFrequentLeaderChanges fires for more than three elections in 15 minutes and resolves'
     interval: 15s
     input_series:
-      - series: 'etcd_probe_cluster_leader_changes_total{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '0x20 1x8 2x8 3x8 4x200'
-      - series: 'etcd_probe_cluster_leader_changes_total{etcd_cluster="other",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_raft_term{etcd_cluster="prod",instance="x:10379",job="any"}'
+        values: '0x20 1x8 2x8 3x8 4x8 5x200'
+      - series: 'etcd_probe_cluster_raft_term{etcd_cluster="other",instance="x:10379",job="any"}'
         values: '0x20 1x8 2x8 3x200'
     alert_rule_test:
       - eval_time: 10m
@@ -675,7 +675,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has frequent leader changes."
-              description: "Cluster prod had 4 leader changes in the last 15 minutes. Do now: Compare the members on the Disk and network dashboard, and reduce the load on the slowest one."
+              description: "Cluster prod had 5 leader elections (raft term increases) in the last 15 minutes. Do now: Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network dashboard, then check their CPU load and throttling."
               runbook_url: "etcd-probe-exporter runbook EtcdFrequentLeaderChanges"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 40m
@@ -696,7 +696,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
-              description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
+              description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
               runbook_url: "etcd-probe-exporter runbook EtcdTermDivergence"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 12m

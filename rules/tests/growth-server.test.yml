@@ -74,7 +74,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
               summary: "etcd leader is failing to send a snapshot."
-              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It needs twice the size of the database."
+              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
               runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 50m
@@ -83,7 +83,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
               summary: "etcd leader is failing to send a snapshot."
-              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It needs twice the size of the database."
+              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
               runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 90m

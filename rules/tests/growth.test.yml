@@ -23,7 +23,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write latency budget too fast."
-              description: "Cluster prod: 1.667% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+              description: "Cluster prod: 1.667% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 6h
@@ -44,13 +44,13 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write latency budget very fast."
-              description: "Cluster prod: 10% of successful writes in the last hour took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+              description: "Cluster prod: 10% of successful writes in the last hour took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write latency budget too fast."
-              description: "Cluster prod: 4.286% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+              description: "Cluster prod: 4.286% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h
@@ -116,6 +116,7 @@ tests:
   - name: 'If the exporter does not report the quota, etcd''s own metrics trigger the same alerts without duplicates'
     interval: 1m
     input_series:
+      - { series: 'etcd_probe_member_db_size_bytes{etcd_cluster="new",etcd_endpoint="b:2379",job="any",instance="x:10379"}', values: '2000000000x120 2017000000+17000000x340 1000000000x140' }
       - series: 'etcd_server_quota_backend_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379",etcd_member="m1"}'
         values: '8000000000x600'
       - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379",etcd_member="m1"}'

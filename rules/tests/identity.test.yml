@@ -5,6 +5,9 @@ tests:
   - name: 'Three sidecars that each probe 127.0.0.1 stay separate, and the alert names the stalled member''s node'
     interval: 15s
     input_series:
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",instance="10.0.0.1:10379",job="any"}', values: '1x160' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",instance="10.0.0.2:10379",job="any"}', values: '1x160' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",instance="10.0.0.1:10379",job="any"}', values: '1x160' }
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.1:10379",job="any"}'
         values: '1x160'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.2:10379",job="any"}'
@@ -270,7 +273,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd member is a stale leader."
-              description: "Endpoint a:2379 (member m1, node a, cluster prod) still claims to be the leader after losing leadership, likely because its disk is stalled. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check to find the cause."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod) still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdStaleLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
   - name: 'A member without a leader warns only if the cluster has one; a leaderless cluster pages separately'

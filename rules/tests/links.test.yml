@@ -18,6 +18,6 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod 1 }
             exp_annotations:
               summary: "etcd members are at different raft terms."
-              description: "Cluster prod 1: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
+              description: "Cluster prod 1: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
               runbook_url: "http://x:10379/runbooks/EtcdTermDivergence?cluster=prod+1"
               dashboard_url: "http://x:10379/"

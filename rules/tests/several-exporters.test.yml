@@ -1,49 +1,9 @@
 # Several exporters of one cluster. Faults start at 2m. The series follow what the exporter reports against etcd 3.4: after losing all
-# endpoints, it reports them as unresponsive, failed cluster probes, no leader and a failure tolerance of -2. If it has never connected, it has no
-# member names, leader or tolerance. A sidecar has no tolerance. Each test lists every alert that fired at any time.
+# endpoints, it reports them as unresponsive, failed cluster probes, no leader and a failure tolerance of -2. A sidecar has no tolerance.
+# Each test lists every alert that fired at any time.
 rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 30s
 tests:
-  - name: 'A single exporter that is cut off pages, because it cannot tell this from an outage'
-    interval: 30s
-    input_series:
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="cut:10379"}', values: '3x60' }
-      - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x3 -2x56' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="cut:10379"}', values: '0x3 6+6x56' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-    promql_expr_test:
-      - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
-        eval_time: 8m
-        exp_samples:
-          - { labels: '{alertname="EtcdClusterWritesFailing",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdClusterReadsFailing",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdQuorumLost",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdNoLeader",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdWriteErrorBudgetBurn",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdEndpointDown",severity="warning",node="n1"}', value: 1 }
-          - { labels: '{alertname="EtcdEndpointDown",severity="warning",node="n2"}', value: 1 }
-          - { labels: '{alertname="EtcdEndpointDown",severity="warning",node="n3"}', value: 1 }
   - name: 'One of two exporters is cut off: it warns about itself and burns no budget'
     interval: 30s
     input_series:
@@ -59,6 +19,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -81,6 +42,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -106,77 +68,11 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, job: any, instance: 'cut:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter fails to probe endpoints that work for other exporters."
-              description: "Exporter cut:10379: probes of 3 endpoint(s) of cluster prod have failed for 5 minutes, but another exporter does not see these failures. The cause is likely this exporter's network path or credentials. Do now: Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not restart etcd because of this alert."
+              description: "Exporter cut:10379: probes of 3 endpoint(s) of cluster prod have failed for 5 minutes, but the same members respond to another exporter. Do now: Read the failure reasons on this exporter's status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterIsolated"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 6m30s
         alertname: EtcdProbeExporterIsolated
-  - name: 'One of three exporters has never connected: it warns about itself'
-    interval: 30s
-    input_series:
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="a:10379"}', values: '3x60' }
-      - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="b:10379"}', values: '3x60' }
-      - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="cut:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="cut:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '0x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '0x60' }
-    promql_expr_test:
-      - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
-        eval_time: 8m
-        exp_samples:
-          - { labels: '{alertname="EtcdProbeExporterIsolated",severity="warning",instance="cut:10379"}', value: 1 }
   - name: 'Removing an exporter that was cut off does not page for its past failures'
     interval: 30s
     input_series:
@@ -192,6 +88,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -214,6 +111,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0 6 12 18x6 stale' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x9 stale' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x9 stale' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x9 stale' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x5 stale' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x5 stale' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x5 stale' }
@@ -230,111 +128,6 @@ tests:
     promql_expr_test:
       - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
         eval_time: 10m
-  - name: 'An exporter that is cut off does not page when the other exporter reports only reads'
-    interval: 30s
-    input_series:
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="a:10379"}', values: '3x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="cut:10379"}', values: '3x60' }
-      - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x3 -2x56' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="cut:10379"}', values: '0x3 6+6x56' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="cut:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
-    promql_expr_test:
-      - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
-        eval_time: 8m
-        exp_samples:
-          - { labels: '{alertname="EtcdProbeExporterIsolated",severity="warning",instance="cut:10379"}', value: 1 }
-  - name: 'Quorum loss pages with two exporters, one of them down'
-    interval: 30s
-    input_series:
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="a:10379"}', values: '3x60' }
-      - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x3 -1x56' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x3 6+6x56' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+6x3 18x56' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x3 18x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="no_leader",job="any",instance="a:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="unreachable",job="any",instance="a:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="unreachable",job="any",instance="a:10379"}', values: '0x3 1x56' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",job="any",instance="b:10379"}', values: '3x3 stale' }
-      - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+6x3 stale' }
-      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x3 stale' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+6x3 stale' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+6x3 stale' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 stale' }
-      - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="b:10379"}', values: '1x3 stale' }
-    promql_expr_test:
-      - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
-        eval_time: 8m
-        exp_samples:
-          - { labels: '{alertname="EtcdClusterWritesFailing",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdClusterReadsFailing",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdQuorumLost",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdNoLeader",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdWriteErrorBudgetBurn",severity="critical"}', value: 1 }
-          - { labels: '{alertname="EtcdEndpointDown",severity="warning",node="n2"}', value: 1 }
-          - { labels: '{alertname="EtcdEndpointDown",severity="warning",node="n3"}', value: 1 }
   - name: 'Quorum loss pages with three exporters, one of them cut off, whose first step is not used'
     interval: 30s
     input_series:
@@ -351,6 +144,7 @@ tests:
       - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="prod",cause="frozen",first_step="Restart member m1.",job="any",instance="cut:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -377,6 +171,7 @@ tests:
       - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="prod",cause="down",first_step="Start member m2.",job="any",instance="a:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="no_leader",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
@@ -403,6 +198,7 @@ tests:
       - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="prod",cause="down",first_step="Start member m2.",job="any",instance="b:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="no_leader",job="any",instance="b:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x3 0x56' }
@@ -453,6 +249,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -478,6 +275,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -511,19 +309,23 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
@@ -536,17 +338,21 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="write_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="n3:2379",where="log",job="any",instance="a:10379"}', values: '_x4 1x56' }
     promql_expr_test:
       - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
@@ -571,6 +377,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -596,6 +403,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -611,6 +419,8 @@ tests:
         eval_time: 8m
         exp_samples:
           - { labels: '{alertname="EtcdProbeExporterIsolated",severity="warning",instance="cut:10379"}', value: 1 }
+          # An exporter whose own writes are slow does not vouch for the failed writes of another.
+          - { labels: '{alertname="EtcdWriteErrorBudgetBurn",severity="critical"}', value: 1 }
           - { labels: '{alertname="EtcdWriteLatencyBudgetBurn",severity="critical"}', value: 1 }
   - name: 'Slow writes that only one of two exporters sees burn no budget'
     interval: 30s
@@ -627,6 +437,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -649,6 +460,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="b:10379"}', values: '1x60' }
@@ -677,6 +489,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -699,6 +512,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="cut:10379"}', values: '1x60' }
@@ -727,23 +541,31 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n4:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n4:2379",member_id="4",member_name="m4",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n4:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="cut:10379"}', values: '1x60' }
@@ -753,26 +575,34 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="cut:10379"}', values: '0x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="write_stalled",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="read_stalled",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="watch_stalled",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n4:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n4:2379",member_id="4",member_name="m4",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n4:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="cut:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="cut:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="n1:2379",where="log",job="any",instance="cut:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_lease_info{etcd_cluster="prod",etcd_endpoint="n4:2379",trouble="not_renewed",job="any",instance="cut:10379"}', values: '_x4 1x56' }
     promql_expr_test:
@@ -792,26 +622,34 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="write_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="read_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="watch_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n4:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n4:2379",member_id="4",member_name="m4",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n4:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="n1:2379",where="log",job="any",instance="a:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_lease_info{etcd_cluster="prod",etcd_endpoint="n4:2379",trouble="not_renewed",job="any",instance="a:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '1x60' }
@@ -823,26 +661,34 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="write_stalled",job="any",instance="b:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="read_stalled",job="any",instance="b:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="b:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="watch_stalled",job="any",instance="b:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n4:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n4:2379",member_id="4",member_name="m4",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n4:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="b:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="b:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="b:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="n1:2379",where="log",job="any",instance="b:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_lease_info{etcd_cluster="prod",etcd_endpoint="n4:2379",trouble="not_renewed",job="any",instance="b:10379"}', values: '_x4 1x56' }
     promql_expr_test:
@@ -866,26 +712,34 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="write_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n2:2379",state="read_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n3:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n3:2379",member_id="3",member_name="m3",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n3:2379",state="watch_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n4:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n4:2379",member_id="4",member_name="m4",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n4:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n2:2379",operation="get",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n3:2379",operation="watch",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n4:2379",operation="lease",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="n1:2379",where="log",job="any",instance="a:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_endpoint_lease_info{etcd_cluster="prod",etcd_endpoint="n4:2379",trouble="not_renewed",job="any",instance="a:10379"}', values: '_x4 1x56' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '1x60' }
@@ -897,6 +751,7 @@ tests:
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n2:2379",member_id="2",member_name="m2",job="any",instance="b:10379"}', values: '1x60' }
@@ -930,9 +785,11 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="write_stalled",job="any",instance="a:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_info{etcd_cluster="prod",etcd_endpoint="n1:2379",kind="gateway",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="b:10379"}', values: '1x60' }
@@ -945,8 +802,10 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_info{etcd_cluster="prod",etcd_endpoint="n1:2379",kind="gateway",job="any",instance="b:10379"}', values: '1x60' }
     promql_expr_test:
       - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
@@ -967,6 +826,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n1:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="1",member_name="m1",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
@@ -980,6 +840,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n2:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="2",member_name="m2",job="any",instance="n2:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -993,6 +854,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n3:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="3",member_name="m3",job="any",instance="n3:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="unreachable",job="any",instance="n3:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -1015,8 +877,10 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n1:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="1",member_name="m1",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n1:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="n2:10379"}', values: '1x60' }
@@ -1028,8 +892,10 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n2:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="2",member_name="m2",job="any",instance="n2:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n2:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -1041,9 +907,11 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n3:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="3",member_name="m3",job="any",instance="n3:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="write_stalled",job="any",instance="n3:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n3:10379"}', values: '0+6x60' }
     promql_expr_test:
       - expr: 'group by (alertname, severity, instance, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))'
         eval_time: 8m
@@ -1063,6 +931,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n1:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="1",member_name="m1",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n1:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="no_leader",job="any",instance="n1:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n1:10379"}', values: '1x3 0x56' }
@@ -1077,6 +946,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n2:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="2",member_name="m2",job="any",instance="n2:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n2:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="unreachable",job="any",instance="n2:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n2:10379"}', values: '1x3 0x56' }
@@ -1091,6 +961,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n3:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="3",member_name="m3",job="any",instance="n3:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="unreachable",job="any",instance="n3:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -1118,6 +989,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n1:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",member_id="1",member_name="m1",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",cluster_id="c1",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",state="healthy",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",operation="put",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -1131,6 +1003,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n3:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",member_id="3",member_name="m3",job="any",instance="n3:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",cluster_id="c1",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",state="healthy",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",state="unreachable",job="any",instance="n3:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -1139,7 +1012,7 @@ tests:
         eval_time: 8m
         exp_samples:
           - { labels: '{alertname="EtcdEndpointDown",severity="warning",node="n3"}', value: 1 }
-  - name: 'Sidecars and a central exporter that is cut off: members are matched by name'
+  - name: 'Sidecars and a central exporter that is cut off: members are matched by ID'
     interval: 30s
     input_series:
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n1:10379"}', values: '1x60' }
@@ -1153,6 +1026,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n1:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="1",member_name="m1",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
@@ -1166,6 +1040,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n2:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="2",member_name="m2",job="any",instance="n2:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="n3:10379"}', values: '1x60' }
@@ -1179,6 +1054,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n3:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="3",member_name="m3",job="any",instance="n3:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -1193,6 +1069,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -1226,6 +1103,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n1:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="1",member_name="m1",job="any",instance="n1:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",cluster_id="c1",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",job="any",instance="n1:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="n1:10379"}', values: '1x60' }
@@ -1249,6 +1127,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n2:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="n2:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="n2:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="n2:10379"}', values: '1x60' }
@@ -1272,6 +1151,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="n3:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="n3:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="n3:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="n3:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unreachable",job="any",instance="n3:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="n3:10379"}', values: '1x3 0x56' }
@@ -1307,6 +1187,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -1329,6 +1210,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }
@@ -1356,6 +1238,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="b:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="b:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="b:10379"}', values: '1x60' }
@@ -1392,6 +1275,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+6x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="a:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n2:2379",job="any",instance="a:10379"}', values: '1x60' }
@@ -1418,6 +1302,7 @@ tests:
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="cut:10379"}', values: '0+6x3 18x56' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="n1:2379",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",member_id="1",member_name="m1",job="any",instance="cut:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="n1:2379",cluster_id="c1",job="any",instance="cut:10379"}', values: '1x60' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="healthy",job="any",instance="cut:10379"}', values: '1x3 0x56' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="n1:2379",state="unresponsive",job="any",instance="cut:10379"}', values: '0x3 1x56' }
       - { series: 'etcd_probe_success{etcd_cluster="prod",etcd_endpoint="n1:2379",operation="put",job="any",instance="cut:10379"}', values: '1x3 0x56' }

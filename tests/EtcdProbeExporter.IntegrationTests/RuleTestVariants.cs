@@ -42,19 +42,19 @@ internal static partial class RuleTestVariants
 
     /// <param name="tests">The contents of a file for <c>promtool test rules</c>.</param>
     /// <param name="allVariants">Whether to generate all variants, which take many minutes to run. Otherwise each test gets one variant,
-    /// with duplicated series and, if possible, three exporters.</param>
+    /// with duplicated series and, if possible, two exporters.</param>
     public static string Generate(string tests, bool allVariants) => PromtoolTestCase.Format(
         tests,
         PromtoolTestCase.Parse(tests).SelectMany(test => allVariants ? CreateAllVariants(test) : [CreateCombinedVariant(test)])
             .Where(test => test.Queries.Count > 0));
 
     private static PromtoolTestCase CreateCombinedVariant(PromtoolTestCase test) =>
-        WithDuplicatedSeries(CanAddExporters(test) ? WithCutOffExporter(WithSecondExporter(test)) : test);
+        WithDuplicatedSeries(CanAddExporters(test) ? WithSecondExporter(test) : test);
 
     private static IEnumerable<PromtoolTestCase> CreateAllVariants(PromtoolTestCase test) =>
     [
         WithDuplicatedSeries(test), WithReplacedExporter(test), WithGap(test), .. WithoutEachMetric(test), .. WithUnsetValues(test),
-        .. new[] { test, WithSecondExporter(test) }.Where(_ => CanAddExporters(test)).Select(WithCutOffExporter)
+        .. new[] { test }.Where(CanAddExporters).Select(WithSecondExporter)
             .Select(variant => variant with { Queries = [.. variant.Alerts.Select(a => ExpectSameAlerts(a)), .. variant.Queries] }),
     ];
 
@@ -78,50 +78,6 @@ internal static partial class RuleTestVariants
         Name = $"{test.Name}, with a second exporter",
         Series = [.. test.Series, .. GetClusterSeries(test).Select(s => s.WithLabel("instance", "second:10379"))],
     };
-
-    /// <summary>
-    /// Adds an exporter that has lost all endpoints, with the series that the binary exports in that case. The other exporters get the
-    /// series of successful probes that a real exporter always has, unless the test defines them.
-    /// </summary>
-    private static PromtoolTestCase WithCutOffExporter(PromtoolTestCase test)
-    {
-        var steps = test.Alerts.Select(a => a.EvalTime).Concat(test.Queries.Select(q => q.EvalTime)).Max(test.ToStep);
-        var added = new List<InputSeries>();
-        foreach (var cluster in GetClusterSeries(test).GroupBy(s => $"etcd_cluster=\"{s.GetLabel("etcd_cluster")}\""))
-        {
-            var cutOff = $"{cluster.Key},job=\"any\",instance=\"cut-off:10379\"";
-            Add("cluster_writable", cutOff, "0");
-            Add("cluster_has_leader", cutOff, "0");
-            Add("cluster_failure_tolerance", cutOff, "-2");
-            AddToAll("cluster_success", "put", cutOffValue: "0", workingValue: "1");
-            AddToAll("cluster_success", "get", cutOffValue: "0", workingValue: "1");
-            AddToAll("cluster_attempts_total", "put", cutOffValue: "0+12", workingValue: "0+12");
-            AddToAll("cluster_failures_total", "put", cutOffValue: "0+12", workingValue: "0");
-            added.AddRange(cluster.Where(s => s.Metric is "etcd_probe_endpoint_configured" or "etcd_probe_endpoint_member_info")
-                .Select(s => s.WithLabel("job", "any").WithLabel("instance", "cut-off:10379")).Distinct());
-            foreach (var endpoint in cluster.Select(s => s.GetLabel("etcd_endpoint")).OfType<string>().Distinct())
-            {
-                Add("endpoint_state", $"{cutOff},etcd_endpoint=\"{endpoint}\",state=\"unresponsive\"", "1");
-                Add("success", $"{cutOff},etcd_endpoint=\"{endpoint}\",operation=\"put\"", "0");
-            }
-
-            void AddToAll(string metric, string operation, string cutOffValue, string workingValue)
-            {
-                Add(metric, $"{cutOff},operation=\"{operation}\"", cutOffValue);
-                if (!cluster.Any(s => s.Metric == $"etcd_probe_{metric}" && s.GetLabel("operation") == operation))
-                {
-                    foreach (var (job, instance) in cluster.Select(s => (s.GetLabel("job"), s.GetLabel("instance"))).Distinct())
-                    {
-                        Add(metric, $"{cluster.Key},job=\"{job}\",instance=\"{instance}\",operation=\"{operation}\"", workingValue);
-                    }
-                }
-            }
-        }
-
-        return test with { Name = $"{test.Name}, with an exporter cut off", Series = [.. test.Series, .. added] };
-
-        void Add(string metric, string labels, string value) => added.Add(new($"etcd_probe_{metric}{{{labels}}}", $"{value}x{steps}"));
-    }
 
     /// <summary>
     /// Duplicates every series, as happens when two Prometheus servers are queried together or a target is discovered through two Services.

@@ -82,6 +82,7 @@ internal static partial class RuleGenerator
             PlaceholderRegex().Replace(text, match => match.Groups[1].Value switch
         {
             "for" => RuleValues.FormatForDescription(values.GetForDuration(alert!)),
+            "before_for" => values.GetForDuration(alert!) is var duration and not "0s" ? $"offset {duration}" : "",
             "name" => alert!.Name,
             "do_now" => RunbookSteps.ForAlert(alert!.Name).GetDescriptionTemplate(alert),
             "keep_firing_for" => values.Format(RuleSettings.Get("keep_firing_for")),

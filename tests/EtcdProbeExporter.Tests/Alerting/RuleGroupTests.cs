@@ -22,12 +22,16 @@ public sealed class RuleGroupTests
             ((YamlSequenceNode)group["rules"]).Children.Count.Should().BeInRange(1, MaxRulesPerGroup, $"{group["name"]} in {file.Path}")));
     }
 
-    /// <summary>Prometheus evaluates groups concurrently, and promtool evaluates them in no fixed order.</summary>
+    /// <summary>
+    /// Prometheus evaluates groups concurrently, and promtool evaluates them in no fixed order. The results of the identity group
+    /// are exempt, because they rarely change, so that a value from the previous evaluation is as good.
+    /// </summary>
     [Fact]
     public void Expressions_use_only_series_recorded_earlier_in_the_same_group() =>
         ParseGroups(RuleGenerator.GenerateManifest(RuleValues.Default)).Should().AllSatisfy(group =>
         {
-            var recorded = new List<string>();
+            List<string> recorded = $"{group["name"]}" == "etcd-probe-identity"
+                ? [] : ["instance:etcd_probe_cluster_id:info", "instance:etcd_probe_member_id:info"];
             foreach (var rule in ((YamlSequenceNode)group["rules"]).Cast<YamlMappingNode>())
             {
                 Regex.Matches(rule["expr"].ToString(), @"\w+:etcd_\w+:\w+").Select(match => match.Value).Except(recorded).Should()

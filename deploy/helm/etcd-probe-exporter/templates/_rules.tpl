@@ -192,6 +192,7 @@ settings and rule templates, and a test compares the result with the output of t
           {{- if gt $for 0.0 }}{{ $for = maxf $for $minFor }}{{ end }}
           {{- $_ := set $rule "for" (include "exporter.duration" $for) }}
         {{- end }}
+        {{- $_ := set $rule "expr" (replace "${before_for}" (ternary (print "offset " $rule.for) "" (gt $for 0.0)) $rule.expr) }}
         {{- if $rule.keep_firing_for }}
           {{- $_ := set $rule "keep_firing_for" (include "exporter.duration" $numbers.keep_firing_for) }}
           {{- if eq $rule.keep_firing_for "0s" }}{{ $_ := unset $rule "keep_firing_for" }}{{ end }}

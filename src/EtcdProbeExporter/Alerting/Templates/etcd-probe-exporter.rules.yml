@@ -77,19 +77,24 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
+      # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
+      # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
       - alert: EtcdProbeStale
         expr: |-
-          max by (${series_labels}, source) (etcd_probe_endpoint_configured)
-            unless on (${series_labels}) sum by (${series_labels}) (increase(etcd_probe_attempts_total[5m])) > 0
-        for: 5m
+          (
+            max by (${series_labels}, source) (etcd_probe_endpoint_configured)
+              or on (${series_labels}) group by (${series_labels}) (etcd_probe_attempts_total)
+          )
+            unless on (${series_labels}) (etcd_probe_success and on (${series_labels}) increase(etcd_probe_attempts_total[9m]) > 0)
+        for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
-          summary: etcd-probe-exporter has stopped probing an endpoint.
+          summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
           description: >-
-            Exporter {{ $labels.instance }} has not probed endpoint {{ $labels.etcd_endpoint }} (cluster {{ $labels.etcd_cluster }}) for at
-            least ${range_5m}, so that endpoint's metrics are stale.
+            Exporter {{ $labels.instance }} has had no current probe result for endpoint {{ $labels.etcd_endpoint }} (cluster
+            {{ $labels.etcd_cluster }}) for ${for}. It cannot report an outage, and its alerts may resolve although an outage continues.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
@@ -124,9 +129,15 @@ groups:
           dashboard_url: /d/etcd-probe-overview
       ## One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
       ## so the in-flight gauge is checked too.
+      # The p90 is interpolated, so it must reach a bucket bound that is not below the threshold, or the mean must exceed the threshold too.
+      # The 5m range is shorter than the "for" duration, so the alert does not fire for a disk that has recovered.
       - alert: EtcdProbeDiskSlow
         expr: |-
           histogram_quantile(0.9, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[30m]))) > ${EtcdWalFsyncSlow.ticket}
+            and on (job, instance) (
+              histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[5m]))) >= ${disk_probe_bound}
+                or rate(etcd_probe_disk_sync_duration_seconds_sum[5m]) / rate(etcd_probe_disk_sync_duration_seconds_count[5m]) > ${EtcdWalFsyncSlow.ticket}
+            )
             or max by (job, instance) (etcd_probe_disk_in_flight_seconds) > 5
         for: 10m
         keep_firing_for: ${keep_firing_for}
@@ -135,8 +146,8 @@ groups:
         annotations:
           summary: Disk probe reports a slow etcd disk.
           description: >-
-            Exporter {{ $labels.instance }}: the probe's synced writes to etcd's disk are taking {{ $value | humanizeDuration }} (p90, or a
-            write that is still blocked).
+            Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than
+            ${EtcdWalFsyncSlow.ticket} in the last ${range_30m}, or a write is blocked.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview

@@ -1,32 +1,104 @@
 ## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The comment after an alert name is the rule's role, which
 ## prefixes its settings when several rules share the name. Comments that start with two hashes are left out of the generated file.
 ## Mimir allows 20 rules per group. Groups are evaluated concurrently, so an expression may use only series that are recorded earlier in its
-## own group.
+## own group, or in etcd-probe-identity, whose series rarely change.
 # Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
 # Cluster alerts are aggregated by etcd_cluster, and endpoint alerts by etcd_cluster, etcd_endpoint, etcd_member and node. Two exporters that
 # probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
-# A failure that one exporter reports does not count if another exporter succeeds at the same thing. EtcdProbeExporterIsolated fires instead.
+# A failure counts if any exporter reports it, unless another exporter provably succeeds at the same operation on the same cluster.
+# EtcdProbeExporterIsolated then fires instead.
 # Severities: critical pages, warning opens a ticket, info is not routed.
 # Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
+  # Which cluster each exporter probes. The etcd_cluster label is no proof, because it is "default" for every unnamed cluster.
+  - name: etcd-probe-identity
+    rules:
+      # The current revision according to each exporter whose linearizable reads work.
+      - record: instance:etcd_probe_member_revision:max
+        expr: |-
+          max by (${exporter_labels}, cluster_id) (
+            etcd_probe_member_info * on (${series_labels}) group_left () max by (${series_labels}) (etcd_probe_member_revision)
+              and on (${exporter_labels}) etcd_probe_cluster_success{operation="get"} == 1
+              unless on (${series_labels}) irate(etcd_probe_attempts_total{operation="get"}[5m]) == 0
+          )
+      ## etcd computes member IDs from the peer URLs and the cluster token, and the cluster ID from the member IDs (computeMemberID and genID in
+      ## server/etcdserver/api/membership).
+      # The time at which an exporter read from a cluster, labeled with one of its configured endpoints. Clusters that were bootstrapped with the
+      # same flags have the same ID. The cluster_id label is therefore left out if one exporter is behind the revision that another saw 90s ago.
+      - record: instance:etcd_probe_cluster_id:timestamp
+        expr: |-
+          time() * topk by (${exporter_labels}) (1,
+            group by (${exporter_labels}, cluster_id) (
+              etcd_probe_member_info
+                unless on (${series_labels}) etcd_probe_endpoint_state{state="foreign"} == 1
+                unless on (etcd_cluster, cluster_id)
+                  max by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max offset 90s)
+                    > min by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max)
+            )
+              or on (${exporter_labels}) group by (${exporter_labels}) (etcd_probe_member_info)
+          )
+            * on (${exporter_labels}) group_left (etcd_endpoint) topk by (${exporter_labels}) (1,
+              etcd_probe_endpoint_configured{source="configured"} or on (${exporter_labels}) group by (${exporter_labels}) (etcd_probe_member_info)
+            )
+            and on (${exporter_labels}) etcd_probe_cluster_success{operation="get"} == 1
+      - record: instance:etcd_probe_cluster_id:last_timestamp
+        expr: |-
+          topk by (${exporter_labels}) (1, last_over_time(instance:etcd_probe_cluster_id:timestamp[24h]))
+      # The cluster that an exporter last read from, unless the exporter has been given other endpoints since.
+      - record: instance:etcd_probe_cluster_id:info
+        expr: |-
+          group by (${exporter_labels}, cluster_id) (
+            instance:etcd_probe_cluster_id:last_timestamp{cluster_id!=""}
+              unless (
+                instance:etcd_probe_cluster_id:last_timestamp{etcd_endpoint!=""}
+                  and on (${exporter_labels}) etcd_probe_endpoint_configured
+                  unless on (${series_labels}) etcd_probe_endpoint_configured
+              )
+          )
+      # The member behind each endpoint. Gateways and proxies are excluded, because each exporter may reach a different member through them.
+      - record: instance:etcd_probe_member_id:info
+        expr: |-
+          topk by (${series_labels}) (1, group by (${series_labels}, member_id) (etcd_probe_endpoint_member_info)) ${join_cluster_id}
+            unless on (${series_labels}) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
   - name: etcd-probe-cluster
     rules:
-      # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed. A successful linearizable read proves
-      # that the cluster has a leader and quorum, so the cluster alerts ignore these exporters.
+      # Exporters that report an outage.
+      - record: instance:etcd_probe_cluster_failing:info
+        expr: |-
+          group by (${exporter_labels}) (
+            etcd_probe_cluster_writable == 0 or etcd_probe_cluster_success{operation="get"} == 0
+              or etcd_probe_cluster_failure_tolerance < 0 or etcd_probe_cluster_has_leader == 0
+          )
+      # Operations that succeeded for an exporter between its last two scrapes, each time within a second. The gauge alone is not enough: with a
+      # long interval or timeout, it stays 1 for minutes into an outage. A linearizable read proves that the cluster has a leader and quorum.
+      - record: cluster_id:etcd_probe_cluster_success:fresh
+        expr: |-
+          group by (etcd_cluster, cluster_id, operation) (
+            (
+              etcd_probe_cluster_success == 1
+                unless on (${exporter_labels}) instance:etcd_probe_cluster_failing:info
+                unless irate(etcd_probe_cluster_attempts_total[5m]) == 0
+                unless irate(etcd_probe_cluster_duration_seconds_count[5m])
+                  > ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m])
+            ) ${join_cluster_id}
+          )
+      # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed.
       - record: instance:etcd_probe_cluster_reads_isolated:info
         expr: |-
-          group by (job, instance, etcd_cluster) (
-            max by (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
-              and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+          group by (${exporter_labels}) (
+            (etcd_probe_cluster_success{operation="get"} == 0) ${join_cluster_id}
+              and on (etcd_cluster, cluster_id, operation) cluster_id:etcd_probe_cluster_success:fresh
           )
-      # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
+      # With a 1m scrape interval, a single sample outlasts the "for" duration. The first "unless" clause then requires two bad samples in a row.
       - alert: EtcdClusterWritesFailing
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_writable ${unless_isolated}) == 0
-            unless on (etcd_cluster) (
-              etcd_probe_cluster_writable == 0
-                and max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4
-            )
+          max by (etcd_cluster) (
+            etcd_probe_cluster_writable == 0
+              unless (max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4)
+              unless on (${exporter_labels}) (
+                ${vouched_for}{operation="put"}
+              )
+          )
         for: 30s
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -40,12 +112,13 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdClusterReadsFailing
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
-            unless on (etcd_cluster) (
-              etcd_probe_cluster_success{operation="get"} == 0
-                and max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0
-                and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4
-            )
+          max by (etcd_cluster) (
+            etcd_probe_cluster_success{operation="get"} == 0
+              unless (max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0 and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4)
+              unless on (${exporter_labels}) (
+                ${vouched_for}{operation="get"}
+              )
+          )
         for: 30s
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -57,15 +130,16 @@ groups:
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
-      # An exporter that cannot reach a member underestimates the failure tolerance, so the highest value counts.
+      # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance ${unless_isolated}) < 0
-            unless on (etcd_cluster) (
-              etcd_probe_cluster_failure_tolerance < 0
-                and max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0
-                and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4
-            )
+          max by (etcd_cluster) (
+            etcd_probe_cluster_failure_tolerance < 0
+              unless (max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0 and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4)
+              unless on (${exporter_labels}) (
+                ${vouched_for}{operation="get"}
+              )
+          )
         for: 30s
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -80,7 +154,12 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdNoLeader
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_has_leader ${unless_isolated}) == 0
+          max by (etcd_cluster) (
+            etcd_probe_cluster_has_leader == 0
+              unless on (${exporter_labels}) (
+                ${vouched_for}{operation="get"}
+              )
+          )
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -92,10 +171,16 @@ groups:
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+      # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance ${unless_isolated}) == 0
-            and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 2
+          max by (etcd_cluster) (
+            etcd_probe_cluster_failure_tolerance == 0
+              and on (${exporter_labels}) etcd_probe_cluster_members{role="voter"} > 2
+              unless on (${exporter_labels}) (
+                instance:etcd_probe_cluster_id:info and on (etcd_cluster, cluster_id) (etcd_probe_cluster_failure_tolerance > 0) ${join_cluster_id}
+              )
+          )
         for: 5m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -150,9 +235,17 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+      # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
+      # The 4m range is shorter than the "for" duration, so a single burst does not fire.
       - alert: EtcdFrequentLeaderChanges
         expr: |-
-          max by (etcd_cluster) (increase(etcd_probe_cluster_leader_changes_total[15m])) > ${EtcdFrequentLeaderChanges.more_than}
+          max by (etcd_cluster) (
+            max by (${exporter_labels}) (etcd_probe_cluster_raft_term - min_over_time(etcd_probe_cluster_raft_term[15m]))
+              > ${EtcdFrequentLeaderChanges.more_than} + (
+                max by (${exporter_labels}) (etcd_probe_cluster_members{role="voter"} > 3) - 3 or 0 * group by (${exporter_labels}) (etcd_probe_cluster_raft_term)
+              )
+              and on (${exporter_labels}) etcd_probe_cluster_raft_term > min_over_time(etcd_probe_cluster_raft_term[4m])
+          )
         for: 5m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -160,7 +253,7 @@ groups:
         annotations:
           summary: etcd cluster has frequent leader changes.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader changes in the last 15 minutes.
+            Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader elections (raft term increases) in the last 15 minutes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -180,7 +273,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdMemberListMismatch
         expr: |-
-          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch ${unless_isolated}) > 0
+          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (${exporter_labels}) instance:etcd_probe_cluster_reads_isolated:info) > 0
         for: 15m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -242,42 +335,40 @@ groups:
                 )
             ) ${join_member}
           )
-      # The subset that is available to another exporter. Endpoints are matched by address, because an exporter that has never connected does not
-      # know the member names. If none of an exporter's endpoints work, they are also matched by member, because addresses can differ by node.
+      # The subset whose member is available to another exporter.
       - record: instance:etcd_probe_endpoint_isolated:info
         expr: |-
           instance:etcd_probe_endpoint_down:info
-            and on (etcd_cluster, etcd_endpoint, node)
-              (etcd_probe_endpoint_state == 1 unless on (${series_labels}) instance:etcd_probe_endpoint_down:info) ${join_member}
-            or instance:etcd_probe_endpoint_down:info{etcd_member!=""}
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-              and on (etcd_cluster, etcd_member) (
-                etcd_probe_endpoint_state{state="healthy"} == 1
-                  and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
-              ) ${join_member}
-      ## The conditions exclude every exporter that reports a stall itself, so a single exporter never suppresses its own alert.
-      # Operations that keep succeeding on an endpoint for at least one exporter. Gateways and proxies are excluded, because each exporter may
-      # reach a different member through them.
+            and on (${series_labels}) (
+              instance:etcd_probe_member_id:info and on (etcd_cluster, cluster_id, member_id)
+                (etcd_probe_endpoint_state == 1 unless on (${series_labels}) instance:etcd_probe_endpoint_down:info) ${join_member_id}
+            )
+      # Operations on a member that have succeeded for two minutes for some exporter, each time within a second, and did so again between its
+      # last two scrapes. The value is that exporter's probe rate.
       - record: etcd_endpoint:etcd_probe_success:steady
         expr: |-
-          max by (${alert_labels}, operation) (
+          max by (${alert_labels}, cluster_id, member_id, operation) (
             (
-              min_over_time(etcd_probe_success[1m]) == 1
-                and on (${series_labels}) etcd_probe_endpoint_state{state="healthy"} == 1
-                unless on (${series_labels}) avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
-                unless on (${series_labels}) etcd_probe_in_flight_seconds{operation="put"} > ${EtcdEndpointWriteStalled.in_flight}
-                unless on (${series_labels}) etcd_probe_endpoint_lease_info{trouble="not_renewed"}
-                unless on (${series_labels}) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
-            ) ${join_member}
+              rate(etcd_probe_attempts_total[2m])
+                and min_over_time(etcd_probe_success[2m]) == 1
+                and irate(etcd_probe_attempts_total[2m]) > 0
+                unless rate(etcd_probe_duration_seconds_count[2m]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{le="1.0"}[2m])
+            ) ${join_member_id} ${join_member}
+          )
+      ## The two ranges overlap, so an exporter never vouches for itself.
+      # Operations that fail for an exporter but are steady for another. The offset ensures that the other exporter's latest success is newer
+      # than the failure. It must also probe about as often, or it could miss intermittent stalls.
+      - record: instance:etcd_probe_failure_isolated:info
+        expr: |-
+          group by (${series_labels}, operation) (
+            (rate(etcd_probe_attempts_total[2m]) and min_over_time(etcd_probe_success[90s] offset 30s) == 0) ${join_member_id}
+              < on (etcd_cluster, cluster_id, member_id, operation) group_left ()
+                1.5 * max by (etcd_cluster, cluster_id, member_id, operation) (etcd_endpoint:etcd_probe_success:steady)
           )
       - alert: EtcdProbeExporterIsolated
         expr: |-
-          count by (job, instance, etcd_cluster) (
-            group by (${series_labels}) (
-              instance:etcd_probe_endpoint_isolated:info
-                or (min_over_time(etcd_probe_success[1m]) == 0) ${join_member}
-                  and on (${alert_labels}, operation) etcd_endpoint:etcd_probe_success:steady
-            )
+          count by (${exporter_labels}) (
+            group by (${series_labels}) (instance:etcd_probe_endpoint_isolated:info or instance:etcd_probe_failure_isolated:info)
           )
         for: 5m
         keep_firing_for: ${keep_firing_for}
@@ -287,13 +378,14 @@ groups:
           summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
           description: >-
             Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed for ${for},
-            but another exporter does not see these failures. The cause is likely this exporter's network path or credentials.
+            but the same members respond to another exporter.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
-      # they cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that inhibits it.
+      # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
+      # inhibits it.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
@@ -302,6 +394,7 @@ groups:
                 etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"} == 1
                   or avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
                     and changes(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[15m]) > 2
+                    and max_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[90s]) == 1
               )
                 unless on (${series_labels}) (
                   etcd_probe_endpoint_stall_info{where="backend"} == 1
@@ -310,6 +403,7 @@ groups:
                 unless on (etcd_cluster) (
                   count by (etcd_cluster) (max by (${alert_labels}) ((etcd_probe_endpoint_state{state="apply_stalled"} == 1) ${join_member}))
                     >= on (etcd_cluster) (max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 1)
+                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
                 )
                 or on (${series_labels}) (
                   etcd_probe_endpoint_stall_info{where="backend"} == 1
@@ -323,8 +417,8 @@ groups:
                     and on (${series_labels}) etcd_probe_endpoint_state{state="healthy"} == 1
                 )
             ) ${join_member}
+              ${unless_working}{operation="put"}
           )
-            ${unless_working}{operation="put"}
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -351,10 +445,10 @@ groups:
                   min_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) == 0
                     and count_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) < 4
                 )
+                ${unless_working}{operation="put"}
             ) ${join_member}
           )
             and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
-            ${unless_working}{operation="put"}
         for: 20s
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -368,8 +462,10 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdEndpointReadStalled
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_state{state="read_stalled"} == 1) ${join_member})
-            ${unless_working}{operation="get"}
+          max by (${alert_labels}) (
+            (etcd_probe_endpoint_state{state="read_stalled"} == 1) ${join_member}
+              ${unless_working}{operation="get"}
+          )
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -383,8 +479,10 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdWatchStalled
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_state{state="watch_stalled"} == 1) ${join_member})
-            ${unless_working}{operation="watch"}
+          max by (${alert_labels}) (
+            (etcd_probe_endpoint_state{state="watch_stalled"} == 1) ${join_member}
+              ${unless_working}{operation="watch"}
+          )
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -398,8 +496,10 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdLeaseFailing # page
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) ${join_member})
-            ${unless_working}{operation="lease"}
+          max by (${alert_labels}) (
+            (etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) ${join_member}
+              ${unless_working}{operation="lease"}
+          )
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -441,20 +541,6 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
-      - alert: EtcdWatchStarved
-        expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) ${join_member})
-        for: 1m
-        keep_firing_for: ${keep_firing_for}
-        labels:
-          severity: warning
-        annotations:
-          summary: Large range reads are delaying watches on an etcd endpoint.
-          description: >-
-            ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
-            Do now: ${do_now}
-          runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdEndpointDown
         expr: |-
           max by (${alert_labels}) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
@@ -470,9 +556,11 @@ groups:
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+      # The offset keeps a short history, as after an installation, from standing in for the whole range.
       - alert: EtcdProbeSlowWrites
         expr: |-
           min_over_time(etcd_endpoint:etcd_probe_put_slow:ratio5m[9m]) > ${EtcdProbeSlowWrites.ticket}
+            and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m
             or max by (${alert_labels}) ((etcd_probe_endpoint_state{state="slow"} == 1) ${join_member})
         for: 1m
         keep_firing_for: ${keep_firing_for}
@@ -504,7 +592,7 @@ groups:
           summary: etcd member is a stale leader.
           description: >-
             {{ if $labels.etcd_endpoint }}${endpoint}{{ else }}A member of cluster {{ $labels.etcd_cluster }}{{ end }} still claims to be
-            the leader after losing leadership, likely because its disk is stalled. It cannot commit, so this is not a split brain.
+            the leader after losing leadership. It cannot commit, so this is not a split brain.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -547,150 +635,170 @@ groups:
   - name: etcd-probe-error-budget
     rules:
       ## Multiwindow, multi-burn-rate alerts. See Google, The Site Reliability Workbook, table 5-8.
-      # Each value is the lowest of the values of the exporters that are writing now and the total over all exporters. An exporter that is cut
-      # off therefore burns no budget. The total includes replaced exporters, so that a restart does not shorten the window.
+      ## The duration histogram supports exporter 0.1, which has no put_excess histogram.
+      # Each exporter's cluster writes, by window and result. The results overlap: fast writes also count as succeeded and attempted.
+      - record: instance:etcd_probe_cluster_puts:increase
+        expr: |-
+          label_replace(
+            label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])), "window", "5m", "", "")
+              or label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])), "window", "30m", "", "")
+              or label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])), "window", "1h", "", "")
+              or label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[6h])), "window", "6h", "", ""),
+            "result", "attempted", "", ""
+          ) or label_replace(
+            label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))), "window", "5m", "", "")
+              or label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m]))), "window", "30m", "", "")
+              or label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))), "window", "1h", "", "")
+              or label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[6h]))), "window", "6h", "", ""),
+            "result", "failed", "", ""
+          ) or label_replace(
+            label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[5m])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])
+              ), "window", "5m", "", "")
+              or label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[30m])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])
+              ), "window", "30m", "", "")
+              or label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[1h])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])
+              ), "window", "1h", "", "")
+              or label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[6h])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])
+              ), "window", "6h", "", ""),
+            "result", "succeeded", "", ""
+          ) or label_replace(
+            label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])
+              ), "window", "5m", "", "")
+              or label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])
+              ), "window", "30m", "", "")
+              or label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h])
+              ), "window", "1h", "", "")
+              or label_replace(max by (${exporter_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h])
+                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h])
+              ), "window", "6h", "", ""),
+            "result", "fast", "", ""
+          )
+      # Exporters whose fraction of failed or slow writes is over four times that of another exporter of the same cluster, so that the cluster
+      # is not the cause. The other exporter must be running and have about as many writes in the window as any.
+      - record: instance:etcd_probe_cluster_puts_isolated:info
+        expr: |-
+          group by (${exporter_labels}, window) (
+            (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) ${join_cluster_id}
+              > on (etcd_cluster, cluster_id, window) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id, window) (
+                (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) ${join_cluster_id}
+                  and on (${exporter_labels}) etcd_probe_cluster_success{operation="put"}
+                  and on (${exporter_labels}, window) instance:etcd_probe_cluster_puts:increase{result="attempted"} ${join_cluster_id}
+                    > on (etcd_cluster, cluster_id, window) group_left ()
+                      max by (etcd_cluster, cluster_id, window) (instance:etcd_probe_cluster_puts:increase{result="attempted"} ${join_cluster_id}) / 1.5
+              )
+          )
+      # The writes of the remaining exporters. A running exporter inherits those of the same cluster's exporters that are gone, so that a
+      # restart does not shorten the window.
+      - record: instance:etcd_probe_cluster_puts:counted
+        expr: |-
+          (
+            (instance:etcd_probe_cluster_puts:increase and on (${exporter_labels}) etcd_probe_cluster_attempts_total) ${join_cluster_id}
+              + on (etcd_cluster, cluster_id, window, result) group_left () sum by (etcd_cluster, cluster_id, window, result) (
+                instance:etcd_probe_cluster_puts:increase ${join_cluster_id}
+                  unless on (${exporter_labels}) etcd_probe_cluster_attempts_total
+                  unless on (${exporter_labels}, window) instance:etcd_probe_cluster_puts_isolated:info
+              )
+              or on (${exporter_labels}, window, result) instance:etcd_probe_cluster_puts:increase
+          )
+            unless on (${exporter_labels}, window) instance:etcd_probe_cluster_puts_isolated:info
+      # Each value is the highest of any exporter.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="1h",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="6h",result="failed"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
         expr: |-
-          min by (etcd_cluster) (
-            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
           )
-      ## Only successful writes count, because failed writes consume the error budget. The duration histogram supports exporter 0.1, which
-      ## has no put_excess histogram.
+      ## Only successful writes count, because failed writes consume the error budget.
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="1h",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
         expr: |-
-          min by (etcd_cluster) (
-            (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+          max by (etcd_cluster) (
+            1 - instance:etcd_probe_cluster_puts:counted{window="6h",result="fast"}
+              / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
-                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-                or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]))
-                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"}
+              - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
-          min by (etcd_cluster) (
-            (
-              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
-                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-                or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]))
-                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
-              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
-                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
+          max by (etcd_cluster) (
+            instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"}
+              - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
           )
+      # Each "unless" clause drops a single burst that has ended: no bad write in a range shorter than the "for" duration, and no burn in the
+      # previous short window.
       - alert: EtcdWriteErrorBudgetBurn # page
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
-            ${unless_writers_isolated}
+            unless on (etcd_cluster) (
+              sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s])) == 0
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
+            )
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -708,7 +816,10 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
-            ${unless_writers_isolated}
+            unless on (etcd_cluster) (
+              sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[10m])) == 0
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
+            )
         for: 15m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -728,6 +839,13 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio5m > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
+            unless on (etcd_cluster) (
+              max by (etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[90s])
+                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[90s])
+              ) < 0.5
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
+            )
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -745,6 +863,13 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio30m > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
+            unless on (etcd_cluster) (
+              max by (etcd_cluster) (
+                increase(etcd_probe_cluster_put_excess_seconds_count[10m])
+                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[10m])
+              ) < 0.5
+                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
+            )
         for: 15m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -825,6 +950,20 @@ groups:
             Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+      - alert: EtcdWatchStarved
+        expr: |-
+          max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) ${join_upkeep_member})
+        for: 1m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: warning
+        annotations:
+          summary: Large range reads are delaying watches on an etcd endpoint.
+          description: >-
+            ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdLearnerLagging
         expr: |-
           max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right

@@ -1,13 +1,20 @@
 ## phrases.yml explains the ${...} placeholders.
+## The buckets are defined in etcd's server/storage/wal/metrics.go, server/storage/backend/metrics.go and rafthttp/metrics.go.
 # Alerts based on etcd's own metrics, scraped directly or through the exporter (/sd/etcd). They do not need the probe metrics.
 # Each member is evaluated separately. Clusters are identified by whichever of the job, cluster and etcd_cluster labels exist.
-# etcd's disk histograms have bucket boundaries at 1, 2, 4, 8, ... 512, 1024 ms. A p99 between two boundaries is interpolated.
+# etcd's bucket bounds double, starting at 1 ms for disks and 0.1 ms for peers. histogram_quantile() interpolates within a bucket, so steady
+# 142 ms commits give a p99 of 255 ms. The latency alerts therefore round the p99 down to its bucket's lower bound, and report that value. If the
+# p99 and the threshold share a bucket, the mean, which is exact, must exceed the threshold too.
+# A critical latency alert also needs a slow observation in the last 90s. That is longer than a minute, so a disk that stalls every minute
+# pages, and shorter than the "for" duration, so a single stall does not. A range without observations proves nothing, because the disk may hang.
 groups:
   - name: etcd-server
     rules:
       - alert: EtcdWalFsyncSlow # ticket
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.ticket}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdWalFsyncSlow.ticket}
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.ticket}, ${EtcdWalFsyncSlow.ticket})
+              and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > ${EtcdWalFsyncSlow.ticket}
         for: 10m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -16,14 +23,17 @@ groups:
         annotations:
           summary: etcd member WAL fsync latency is high.
           description: >-
-            ${member}: p99 WAL fsync latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${member}: p99 WAL fsync latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdWalFsyncSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdWalFsyncSlow # page
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.page}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdWalFsyncSlow.page}
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])) / 0.001)) < ${EtcdWalFsyncSlow.page}
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.page}, ${EtcdWalFsyncSlow.page})
+              and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > ${EtcdWalFsyncSlow.page}
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -32,14 +42,16 @@ groups:
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
-            ${member}: p99 WAL fsync latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${member}: p99 WAL fsync latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdWalFsyncSlow.page}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdBackendCommitSlow # ticket
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.ticket}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdBackendCommitSlow.ticket}
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.ticket}, ${EtcdBackendCommitSlow.ticket})
+              and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > ${EtcdBackendCommitSlow.ticket}
         for: 10m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -48,14 +60,17 @@ groups:
         annotations:
           summary: etcd member backend commit latency is high.
           description: >-
-            ${member}: p99 backend commit latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${member}: p99 backend commit latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdBackendCommitSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdBackendCommitSlow # page
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.page}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdBackendCommitSlow.page}
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])) / 0.001)) < ${EtcdBackendCommitSlow.page}
+            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.page}, ${EtcdBackendCommitSlow.page})
+              and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > ${EtcdBackendCommitSlow.page}
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -64,7 +79,7 @@ groups:
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
-            ${member}: p99 backend commit latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${member}: p99 backend commit latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdBackendCommitSlow.page}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
@@ -108,9 +123,11 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+      # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
           increase(etcd_server_heartbeat_send_failures_total[15m]) > ${EtcdHeartbeatsLate.more_than}
+            and increase(etcd_server_heartbeat_send_failures_total[4m]) > 0
         for: 5m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -125,7 +142,9 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdPeerNetworkSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > ${EtcdPeerNetworkSlow.ticket}
+          0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= ${EtcdPeerNetworkSlow.ticket}
+            or clamp_max(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > ${EtcdPeerNetworkSlow.ticket}, ${EtcdPeerNetworkSlow.ticket})
+              and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > ${EtcdPeerNetworkSlow.ticket}
         for: 10m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -134,7 +153,7 @@ groups:
         annotations:
           summary: etcd peer round-trip time is high.
           description: >-
-            ${member}: p99 RTT to peer {{ $labels.To }} is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${member}: p99 RTT to peer {{ $labels.To }} is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
@@ -188,12 +207,12 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
-      # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
+      # Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp # etcd_page
         expr: |-
           last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
             / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes[5m]) > 0) > ${EtcdDatabaseFillingUp.page}
-            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_quota_bytes
+            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0) > ${EtcdDatabaseFillingUp.page}
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:

@@ -99,9 +99,9 @@ EtcdEndpointWriteStalled:
 EtcdFaultToleranceExhausted:
   otherwise: "Repair the unavailable member. Do not restart or upgrade any other member until it is back."
 EtcdFrequentLeaderChanges:
-  otherwise: "Compare the members on the Disk and network dashboard, and reduce the load on the slowest one."
+  otherwise: "Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network dashboard, then check their CPU load and throttling."
 EtcdHeartbeatsLate:
-  otherwise: "Reduce other disk and CPU load on node {node}. If etcd has a CPU limit, remove it."
+  otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
 EtcdLargePacketsLost:
   otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP."
 EtcdLearnerLagging:
@@ -124,7 +124,7 @@ EtcdMemberListMismatch:
 EtcdNoLeader:
   otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
 EtcdPeerNetworkSlow:
-  otherwise: "Check the network link of node {node}. A 100 Mbit link, interface errors or a saturated uplink slow down every write."
+  otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late."
 EtcdProbeBucketsMissing:
   otherwise: "Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
 EtcdProbeConfigRefused:
@@ -134,7 +134,7 @@ EtcdProbeDiskSlow:
 EtcdProbeExporterDown:
   otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
 EtcdProbeExporterIsolated:
-  otherwise: "Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not restart etcd because of this alert."
+  otherwise: "Read the failure reasons on this exporter's status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert."
 EtcdProbeInternalError:
   otherwise: "Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
 EtcdProbeShardMissing:
@@ -148,22 +148,23 @@ EtcdProbeSlowWrites:
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
   slow_with_leader: "Cause not determined. Check the leader first: it is also slow, and writes through every member wait for it."
   slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
-  otherwise: "Reduce I/O load on the disk of node {node}, such as a backup job or a noisy neighbor. If all endpoints are slow, start with the leader's node."
+  slow_disk: "Reduce I/O load on the disk of node {node}, such as a backup job or a noisy neighbor. If all endpoints are slow, start with the leader's node."
+  otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
 EtcdProbeStale:
-  otherwise: "Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+  otherwise: "Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
 EtcdProbeWatchdog:
   otherwise: "No action is needed. This alert always fires; only its absence indicates a problem."
 EtcdQuorumLost:
   otherwise: "Bring the unavailable members back, starting with the easiest. Do not delete any data directory. The cluster recovers as soon as a majority is running."
 EtcdSnapshotSendFailing:
-  otherwise: "Free disk space on the member that receives the snapshot. It needs twice the size of the database."
+  otherwise: "Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
 EtcdSplitBrain:
   suspected: "Wait 1 minute, then run etcd-probe-exporter check again. An election in progress may resolve this. Do not restart or remove any member."
   otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
 EtcdStaleLeader:
-  otherwise: "Check the disk of the member that still claims leadership (iostat -x, dmesg), and read its log output. It cannot commit writes."
+  otherwise: "Cause not determined. Read the log output of the member that still claims leadership, and check its disk (iostat -x, dmesg) and CPU. It cannot commit writes."
 EtcdTermDivergence:
-  otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
+  otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
 EtcdVersionsDiffer:
   loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade one member at a time to the fixed patch release or later."
   otherwise: "Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
@@ -178,4 +179,4 @@ EtcdWatchersSlow:
 EtcdWriteErrorBudgetBurn:
   otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
 EtcdWriteLatencyBudgetBurn:
-  otherwise: "Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+  otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."

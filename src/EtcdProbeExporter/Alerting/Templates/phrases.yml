@@ -1,15 +1,17 @@
 # Shared snippets for the ${...} placeholders in the rule templates. The generator also provides these placeholders:
-#   ${KEY}       a value from settings.yml, as a number in expressions and with its unit in descriptions
-#   ${name}      the alert name
-#   ${for}       the rule's "for" duration, in words
-#   ${range_5m}  the effective length of a [5m] range, in words (ranges grow with scrape_interval)
-#   ${do_now}    the alert's default step from first-steps.yml
+#   ${KEY}         a value from settings.yml, as a number in expressions and with its unit in descriptions
+#   ${name}        the alert name
+#   ${for}         the rule's "for" duration, in words
+#   ${before_for}  an offset modifier for the rule's "for" duration, or nothing if that is 0s
+#   ${range_5m}    the effective length of a [5m] range, in words (ranges grow with scrape_interval)
+#   ${do_now}      the alert's default step from first-steps.yml
 #
 # A description must not advise stopping or restarting a member, because a static text cannot know whether the cluster would keep quorum. Use
 # ${endpoint_first_step} or ${cluster_first_step} for such alerts.
 
-# The labels that identify an endpoint's series before aggregation, and the labels that identify an endpoint alert. Two exporters that probe one
-# endpoint produce one alert. Three sidecars that each probe 127.0.0.1 produce three.
+# The labels that identify one exporter's series for a cluster and for an endpoint, and the labels that identify an endpoint alert. Two exporters
+# that probe one endpoint produce one alert. Three sidecars that each probe 127.0.0.1 produce three.
+exporter_labels: job, instance, etcd_cluster
 series_labels: job, instance, etcd_cluster, etcd_endpoint
 alert_labels: etcd_cluster, etcd_endpoint, etcd_member, node
 
@@ -72,22 +74,28 @@ host_nodes: |-
                       )
                   ))
 
-# Drops the cluster series of exporters that are cut off from a working cluster. For the etcd-probe-cluster group.
-unless_isolated: unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info
+# Adds the cluster_id label to an exporter's series, and drops the series of an exporter whose cluster is not identified.
+join_cluster_id: '* on (${exporter_labels}) group_left (cluster_id) instance:etcd_probe_cluster_id:info'
 
-# Drops a cluster whose only working exporters do not write, and so have no failure ratio to compare. The lines are indented for use in a rule.
-unless_writers_isolated: |-
-  unless on (etcd_cluster) (
-                etcd_probe_cluster_success{operation="get"} == 1
-                  and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
-                  unless on (etcd_cluster) (
-                    etcd_probe_cluster_success{operation="get"} == 1
-                      and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+# The same for an endpoint's series, with the member_id label as well.
+join_member_id: '* on (${series_labels}) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info'
+
+# Drops an exporter's cluster series if an operation works for another exporter of the same cluster: (${vouched_for}{operation="put"}).
+# The other exporter's latest success may predate the outage. It therefore counts only when the alert is about to fire, and never restarts the
+# "for" duration. Exporters that fail in turn, as sidecars do in a rolling restart, keep one alert pending, so the first of them sets that time.
+# For the etcd-probe-cluster group. The lines are indented for use in a rule.
+vouched_for: |-
+  instance:etcd_probe_cluster_id:info
+                  and on (${exporter_labels}) (
+                    instance:etcd_probe_cluster_failing:info ${before_for}
+                      or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
+                        (instance:etcd_probe_cluster_failing:info ${before_for} unless instance:etcd_probe_cluster_failing:info offset 2m)
                   )
-              )
+                  and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh
 
-# Drops an endpoint alert if an operation works for another exporter: ${unless_working}{operation="put"}. For the etcd-probe-endpoint group.
-unless_working: unless on (${alert_labels}) etcd_endpoint:etcd_probe_success:steady
+# Drops an endpoint's series if an operation on the same member works for another exporter: ${unless_working}{operation="put"}. For the
+# etcd-probe-endpoint group.
+unless_working: unless on (${series_labels}) instance:etcd_probe_failure_isolated:info
 
 # An exporter keeps reporting the last certificate that it saw. This drops that certificate if the exporter can no longer connect while another
 # exporter can, because the certificate may have been renewed since. The lines are indented for use in a rule.
@@ -136,3 +144,12 @@ exporter_url: >-
 default_runbook_url: >-
   ${exporter_url}runbooks/${name}{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter runbook
   ${name}{{ end }}
+
+# The lowest bucket bound of the disk probe's histogram that is not below the threshold.
+disk_probe_bound: |-
+  scalar(
+                  vector(0.001) >= ${EtcdWalFsyncSlow.ticket} or vector(0.005) >= ${EtcdWalFsyncSlow.ticket} or vector(0.01) >= ${EtcdWalFsyncSlow.ticket}
+                    or vector(0.025) >= ${EtcdWalFsyncSlow.ticket} or vector(0.05) >= ${EtcdWalFsyncSlow.ticket} or vector(0.1) >= ${EtcdWalFsyncSlow.ticket}
+                    or vector(0.25) >= ${EtcdWalFsyncSlow.ticket} or vector(0.5) >= ${EtcdWalFsyncSlow.ticket} or vector(1) >= ${EtcdWalFsyncSlow.ticket}
+                    or vector(2.5) >= ${EtcdWalFsyncSlow.ticket} or vector(5)
+                )

@@ -135,7 +135,7 @@ EtcdWriteLatencyBudgetBurn.ticket_at_least:
 EtcdFrequentLeaderChanges.more_than:
   number: 3.5
   limits: at least 0.5
-  help: Maximum number of leader changes in 15m. A rolling restart of three members causes up to three.
+  help: Maximum number of elections in 15m for up to three voting members. Each further member adds one, to allow for a rolling restart.
 
 EtcdLearnerLagging.more_than:
   number: 5000
