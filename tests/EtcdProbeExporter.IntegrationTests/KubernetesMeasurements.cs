@@ -74,7 +74,7 @@ public sealed class KubernetesMeasurements(ITestOutputHelper output)
         }
 
         cluster.Add(await slow.Etcd.DelayFdatasyncAsync(SlowFsync));
-        foreach (var seconds in (int[])[75, 90]) // The write backoff starts during the first phase.
+        foreach (var seconds in (int[])[75, 90]) // The second phase shows the steady state.
         {
             var (startedAt, before) = (Stopwatch.GetTimestamp(), await CountEntriesAsync());
             var ready = await SampleAsync(() => server.RespondsAsync("/readyz", CheckTimeout), startedAt, TimeSpan.FromSeconds(seconds));

@@ -16,6 +16,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
         nameof(WatchTests), nameof(AlarmTests), nameof(SecretRotationTests), nameof(MembershipTests), nameof(RunbookCommandTests),
         nameof(RunbookRemediationTests), nameof(RunbookMemberTests), nameof(RunbookRestoreTests),
         nameof(HistoryTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(DiscoveryTests), nameof(CheckTests),
+        nameof(PersistentSlowDiskTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

@@ -30,8 +30,7 @@ internal static class ClusterMetrics
             "Total number of scheduled cluster probes that were skipped and not counted as attempts, by reason. in_flight: the "
                 + "previous probe was still running. alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
                 + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
-                + "or paused, so the probe was not started or its result was discarded. slow_writes: the write was deferred because "
-                + "writes are persistently slow.",
+                + "or paused, so the probe was not started or its result was discarded. slow_writes: unused, always 0.",
             [Label.Operation, Label.Reason],
             ProbeCounters.Skipped)
         .Histogram(
@@ -67,7 +66,7 @@ internal static class ClusterMetrics
             "etcd_probe_cluster_writable",
             "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) "
                 + "or not (0). Absent before the first result, while probe writes are disabled or suppressed, and if writes fail only "
-                + "because the exporter is denied access. While writes are deferred (slow_writes), the latest result applies.",
+                + "because the exporter is denied access.",
             c => FromBoolean(c.Probes.IsWritable))
         .Info(
             "etcd_probe_cluster_leader_info",

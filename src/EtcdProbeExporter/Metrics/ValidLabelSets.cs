@@ -23,7 +23,7 @@ internal static class ValidLabelSets
     };
 
     /// <summary>
-    /// Returns whether an operation can be skipped for a reason. Only puts are suppressed or deferred. A watch has no
+    /// Returns whether an operation can be skipped for a reason. Only puts are suppressed by alarms and the quota guard. A watch has no
     /// ticks, so its events are skipped only if an exporter pause invalidates them.
     /// </summary>
     public static bool CanOccur(SkipReason reason, ProbeOperation operation) => reason switch

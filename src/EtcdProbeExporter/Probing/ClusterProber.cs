@@ -38,15 +38,14 @@ internal sealed class ClusterProber : IDisposable
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
         _cluster = cluster;
-        Backoff = new WriteBackoff(cluster.Time);
-        _observer = Backoff.OnProbeEvent + observers;
+        _observer = observers;
         _time = cluster.Time;
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
-        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints) { Backoff = Backoff };
+        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
             StartEndpoint(address, EndpointSource.Configured);
@@ -59,8 +58,6 @@ internal sealed class ClusterProber : IDisposable
             RefreshCredentialsAsync,
             CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }
-
-    public WriteBackoff Backoff { get; }
 
     /// <summary>The endpoints that are currently probed.</summary>
     public IEnumerable<EndpointContext> Endpoints => _endpoints.Select(e => e.Endpoint);
@@ -181,10 +178,7 @@ internal sealed class ClusterProber : IDisposable
     {
         _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
         _cluster.Identity.Add(address.Label);
-        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source)
-        {
-            Backoff = Backoff,
-        };
+        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpoints = [.. _endpoints, prober];

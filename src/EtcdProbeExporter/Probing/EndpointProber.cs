@@ -31,9 +31,6 @@ internal sealed class EndpointProber : IDisposable
 
     public EndpointContext Endpoint { get; }
 
-    /// <summary>The cluster's write backoff, or null if puts always run at the full rate.</summary>
-    public WriteBackoff? Backoff { private get; init; }
-
     /// <summary>The latest put result, or null if no put has completed or writes are disabled.</summary>
     public ProbeResult? LastPut => _putState?.Last;
 
@@ -193,9 +190,7 @@ internal sealed class EndpointProber : IDisposable
         operation,
         execute: (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
         shouldRun: () => Endpoint.ShouldProbe(operation),
-        getSkipReason: tick => operation == ProbeOperation.Put
-            ? WriteGuard.GetSkipReason(Endpoint.Status, tick.Number) ?? Backoff?.GetSkipReason(LastPut)
-            : null);
+        getSkipReason: tick => operation == ProbeOperation.Put ? WriteGuard.GetSkipReason(Endpoint.Status, tick.Number) : null);
 
     /// <summary>Performs one put, get or status attempt. An occasional large put takes the place of the regular put.</summary>
     private async Task<ProbeResult> ProbeAsync(ProbeOperation operation, Tick tick, CancellationToken cancellationToken)

@@ -46,11 +46,6 @@ internal sealed partial class FailoverProber
         _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
     }
 
-    /// <summary>The cluster's write backoff.</summary>
-    public required WriteBackoff Backoff { private get; init; }
-
-    private ProbeResult? LastPut => _probes.First(o => o.State.Operation == ProbeOperation.Put).State.Last;
-
     /// <summary>Returns the operations of the cluster probe under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> GetOperations(ProbeConfiguration options) =>
         options.Write == WriteMode.None ? [ProbeOperation.Get] : [ProbeOperation.Put, ProbeOperation.Get];
@@ -137,11 +132,6 @@ internal sealed partial class FailoverProber
     private void Publish(ProbeEvent probeEvent)
     {
         _observer(null, probeEvent);
-        if (probeEvent is ProbeEvent.Skipped { Reason: SkipReason.SlowWrites })
-        {
-            _getEndpoints().ForEach(e => e.Watch?.KeepResultsCurrent()); // A skipped put produces no event.
-        }
-
         if (probeEvent is not ProbeEvent.Finished { Result: var result } finished)
         {
             return;
@@ -185,7 +175,7 @@ internal sealed partial class FailoverProber
         Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
         ShouldRun = () => ShouldProbe(operation),
         GetSkipReason = tick => operation == ProbeOperation.Put
-            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null) ?? Backoff.GetSkipReason(LastPut)
+            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null)
             : null,
     };
 

@@ -13,8 +13,7 @@ internal sealed record OperationSnapshot(
 {
     /// <summary>
     /// When the latest success ended, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>, so that its age excludes exporter
-    /// pauses. The wall-clock time is for display only, because the system time can change. A put that <see cref="WriteBackoff"/> skips
-    /// also advances this time.
+    /// pauses. The wall-clock time is for display only, because the system time can change.
     /// </summary>
     public Instant? LastSuccessAt { get; init; }
 

@@ -133,20 +133,6 @@ internal sealed class OperationState(
         }
     }
 
-    /// <summary>Keeps the latest result and the recent ticks from expiring while <see cref="WriteBackoff"/> defers attempts.</summary>
-    public void KeepResultsCurrent()
-    {
-        lock (_lock)
-        {
-            DropExpired();
-            if (_last is not null)
-            {
-                Confirm();
-                _lastTickAt = time.Now();
-            }
-        }
-    }
-
     /// <summary>Records a tick that was due but was not run, or whose result was discarded.</summary>
     public void Skip(SkipReason reason)
     {
@@ -169,11 +155,6 @@ internal sealed class OperationState(
                     break;
                 case SkipReason.QuotaGuard:
                     HoldBack(keepResult: false);
-                    break;
-                case SkipReason.SlowWrites:
-                    // The latest put succeeded and stands in for this one, so the cluster remains writable.
-                    KeepResultsCurrent();
-                    _lastSuccessAt = pauses.GetUnpausedTime();
                     break;
             }
         }

@@ -50,7 +50,7 @@ internal enum SkipReason
     /// </summary>
     Paused,
 
-    /// <summary>Writes are persistently slow, so puts are sent less often. See <see cref="WriteBackoff"/>.</summary>
+    /// <summary>Never reported. The label value is public, so its series are still exported with the value 0.</summary>
     SlowWrites,
 }
 

@@ -55,30 +55,6 @@ public sealed class OperationStateTests
     }
 
     [Fact]
-    public void Deferred_put_keeps_its_result_and_is_not_a_missed_tick()
-    {
-        Complete(null);
-
-        SkipFor(LifetimeSeconds * 3, SkipReason.SlowWrites);
-
-        var snapshot = _state.GetSnapshot();
-        snapshot.Should().Match<OperationSnapshot>(s => s.Last != null && !s.IsOverdue);
-        snapshot.RecentTicks.Select(t => t.Outcome).Should().Equal(TickOutcome.Succeeded);
-        ClusterProber.IsWritable([snapshot], _pauses.GetUnpausedTime() - TimeSpan.FromSeconds(LifetimeSeconds), [null]).Should().BeTrue();
-    }
-
-    [Fact]
-    public void Keeping_results_current_does_not_revive_an_expired_result()
-    {
-        Complete(null);
-        Run(LifetimeSeconds + 1);
-
-        _state.KeepResultsCurrent();
-
-        _state.GetSnapshot().Should().Match<OperationSnapshot>(s => s.Last == null && s.IsOverdue);
-    }
-
-    [Fact]
     public void Operation_that_no_longer_applies_drops_its_result()
     {
         Complete(null);

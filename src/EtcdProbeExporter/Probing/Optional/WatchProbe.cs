@@ -102,9 +102,6 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
         }
     }
 
-    /// <inheritdoc cref="OperationState.KeepResultsCurrent"/>
-    public void KeepResultsCurrent() => _state.KeepResultsCurrent();
-
     /// <summary>Fails the expected event if it has not arrived. Called when its timeout has elapsed.</summary>
     public void Expire(long revision)
     {
