@@ -86,6 +86,11 @@ internal sealed class NamespacedCluster : IAsyncDisposable
             + "add rule inet fault in iifname client0 meta length > 1000 drop; "
             + "add rule inet fault out oifname client0 meta length > 1000 drop");
 
+    /// <summary>Simulates an MTU black hole that affects only requests to the member, or only its responses.</summary>
+    public Task DropLargePacketsAsync(int member, bool inbound) => RunInNamespaceAsync(
+        member, "nft", $"add table inet fault; add chain inet fault c {{ type filter hook {(inbound ? "input" : "output")} priority 0; }}; "
+            + $"add rule inet fault c {(inbound ? "iifname" : "oifname")} client0 meta length > 1000 drop");
+
     public async ValueTask DisposeAsync()
     {
         foreach (var member in _members)

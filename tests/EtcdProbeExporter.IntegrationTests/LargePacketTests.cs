@@ -28,4 +28,39 @@ public sealed class LargePacketTests
         await etcd.ClearPacketFiltersAsync(follower);
         await exporter.EventuallyAsync(s => GetLargeValuesLost(s, follower) == 0, "large values succeed again", 60);
     }
+
+    [RootFact("ip", "nft")]
+    [Trait("EachRelease", "no")]
+    public async Task Large_packets_dropped_in_one_direction_are_detected()
+    {
+        await using var etcd = await NamespacedCluster.StartAsync();
+        await etcd.DropLargePacketsAsync(0, inbound: true);
+        await etcd.DropLargePacketsAsync(1, inbound: false);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+
+        await exporter.EventuallyAsync(
+            s => etcd.Endpoints.Select(e => s.Text.Value("etcd_probe_endpoint_large_values_lost", ("etcd_endpoint", e)))
+                .SequenceEqual([1, 1, 0]),
+            "large values fail on the two faulty paths", 60);
+    }
+
+    [EtcdFact("strace")]
+    public async Task Large_puts_that_time_out_on_a_slow_disk_are_not_reported_as_dropped_packets()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var slow = await etcd.GetFollowerAsync();
+        await using var slowDisk = await slow.DelayWalFsyncAsync(TimeSpan.FromSeconds(1.2));
+        await using var file = new ConfigurationFile(
+            $"clusters: [{{name: a, endpoints: [{slow.Endpoint}], probe: {{interval: 500ms, timeout: 1s, large_value_every: 1}}}}]");
+        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
+
+        await exporter.EventuallyAsync(
+            s =>
+            {
+                s.Text.Samples("etcd_probe_endpoint_large_values_lost").Should().NotContain(sample => sample.Value == 1);
+                return s.Failures(slow, "put", "timeout") >= 4;
+            },
+            "several puts have timed out", 40);
+    }
 }

@@ -180,6 +180,18 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
             isTokenOptional: true);
 
     /// <summary>
+    /// Tests the connection with a MemberList request that needs neither the disk nor another member. It carries no token, because
+    /// authentication needs both. A rejection counts as a response.
+    /// </summary>
+    /// <returns>Null if the server responded, otherwise the failure.</returns>
+    public async Task<GrpcFailure?> PingAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var response = await connection.UnaryAsync(
+            _etcd.ClusterClient.MemberListAsync, new MemberListRequest { Linearizable = false }, timeout, null, cancellationToken);
+        return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? null : response.Failure;
+    }
+
+    /// <summary>
     /// Hashes all keys up to <paramref name="revision"/>. The scan is expensive, so call this rarely and on one member at a time.
     /// </summary>
     public Task<GrpcCallResult<HashKVResponse>> HashKVAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken) =>

@@ -108,7 +108,7 @@ internal sealed record EndpointSnapshot
     /// </summary>
     public bool? IsNetworkSlow { get; init; }
 
-    /// <summary>Whether large values time out while small values succeed. See <see cref="LargeValueProbe.AreDropped"/>.</summary>
+    /// <summary>Whether the network path drops large values. See <see cref="LargeValueProbe.AreDropped"/>.</summary>
     public bool? AreLargeValuesDropped { get; init; }
 
     /// <summary>The watch delay under read load. See <see cref="WatchStarvationProbe"/>.</summary>

@@ -24,7 +24,7 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
             : request.RequiresLeader && Leader == 0 ? EtcdErrors.NoLeader
             : EtcdErrors.PermissionDenied;
         peer.Handlers["Put"] = _ => PutError is { } error ? error : new PutResponse { Header = CreateHeader() };
-        peer.Handlers["Range"] = _ => new RangeResponse { Header = CreateHeader() };
+        peer.Handlers["Range"] = _ => AreReadsBlocked ? null : new RangeResponse { Header = CreateHeader() };
         peer.Handlers["MemberList"] = _ =>
             new MemberListResponse { Header = CreateHeader(), Members = { MemberList.Select(m => m.ToMember()) } };
         peer.Handlers["HashKV"] = _ =>
@@ -44,6 +44,9 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
     public uint Hash { get; set; } = 0xabc;
 
     public bool DeniesStatus { get; set; }
+
+    /// <summary>Whether Range requests get no response.</summary>
+    public bool AreReadsBlocked { get; set; }
 
     /// <summary>The error message to return for puts, or null to accept them.</summary>
     public string? PutError { get; set; }

@@ -36,7 +36,7 @@ public sealed class ResultExpiryTests
         await using var member = await FakeEtcdMember.StartAsync(1);
         using var endpoint = CreateEndpoint(member);
         await endpoint.Connection.UseAsync(client => endpoint.Requests.SendReadsAsync(client, CancellationToken.None));
-        var probe = new LargeValueProbe(endpoint, () => null);
+        var probe = new LargeValueProbe(endpoint);
         await probe.TryPutAsync(new Tick(endpoint.Cluster.Probe.LargeValueEvery - 1, _time.Now()), CancellationToken.None);
         _time.Advance(TimeSpan.FromMinutes(3));
         probe.AreDropped.Should().BeFalse();

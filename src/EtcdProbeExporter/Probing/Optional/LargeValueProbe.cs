@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Probing.Optional;
 
@@ -11,26 +12,26 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// <remarks>
 /// A scheduled put is periodically replaced by a 4 KiB put that is then read back. It uses a separate connection, because that connection
 /// may hang. If it does not complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
+/// <para>
+/// A timeout alone is not evidence, because the put and the read both wait for the disk. The evidence is a pair of identical requests that
+/// the member serves from memory: one follows the large value on its connection, and the other uses the regular connection. HTTP/2 lets the
+/// first overtake a request that waits in the member, but TCP does not let it overtake a dropped packet in either direction.
+/// </para>
 /// </remarks>
-/// <param name="getLastPut">Returns the latest put result on the regular connection.</param>
-internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult?> getLastPut) : IOptionalProbe
+internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
 {
     public const int ValueSize = 4096;
 
     /// <summary>Each attempt opens a connection, so attempts are rate-limited regardless of the probe interval.</summary>
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>The number of consecutive timeouts required, because a single timeout can be caused by a load spike.</summary>
-    private const int FailureThreshold = 2;
-
     private readonly ClusterContext _cluster = endpoint.Cluster;
     private readonly KeyProbe _keyProbe = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
-    private int _consecutiveTimeouts;
     private volatile Outcome? _latest;
 
-    /// <summary>Whether large values time out while small values succeed, or null if that is not currently known.</summary>
+    /// <summary>Whether large values block their connection while small requests succeed, or null if that is not currently known.</summary>
     public bool? AreDropped =>
         _latest is { } latest && !endpoint.Expiry.HasExpired(latest.RecordedAt, OutcomeLifetime) ? latest.IsDropped : null;
 
@@ -60,34 +61,58 @@ internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult
     {
         try
         {
-            return await endpoint.Connection.UseSeparateConnectionAsync(client => PutAndReadBackAsync(client, cancellationToken));
+            var attempt = await AttemptAsync();
+            var put = attempt.Put;
+            if (attempt.IsDropped == true && AreDropped != true)
+            {
+                attempt = await AttemptAsync(); // A burst of packet loss can block one connection, so a second one must confirm it.
+            }
+
+            if (attempt.IsDropped is { } isDropped)
+            {
+                _latest = new Outcome(isDropped, _cluster.Time.Now());
+            }
+
+            _nextAttemptAt = attempt.IsDropped == true ? Instant.Origin : _cluster.Time.Now() + MinInterval;
+            return put;
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, "large value probe").Report(e);
             return null;
         }
+
+        Task<Attempt> AttemptAsync() =>
+            endpoint.Connection.UseSeparateConnectionAsync(client => PutAndReadBackAsync(client, cancellationToken));
     }
 
-    private async Task<ProbeResult?> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<Attempt> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var startedAt = _cluster.Time.Now();
         var putResult = await new GuardedPut(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken);
-        var isWritten = putResult.Succeeded;
-        var lastResult = isWritten ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
+        var lastResult = putResult.Succeeded ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
 
-        // A small request succeeded on this connection and a small put succeeded on the regular one, so the size caused the timeout.
+        // A known cluster ID shows that the connection carried small requests before the large one.
         var isDropped = lastResult.Failure == FailureReason.Timeout && client.ObservedCluster is not null
-            && getLastPut() is { Succeeded: true } smallPut && (isWritten || smallPut.EndedAt > startedAt);
-        _consecutiveTimeouts = isDropped ? _consecutiveTimeouts + 1 : 0;
-        if (_consecutiveTimeouts >= FailureThreshold || lastResult.Succeeded)
-        {
-            _latest = new Outcome(IsDropped: !lastResult.Succeeded, _cluster.Time.Now());
-        }
-
-        _nextAttemptAt = isDropped ? Instant.Origin : _cluster.Time.Now() + MinInterval;
-        return isWritten ? putResult : null;
+            && await IsOnlyThisConnectionBlockedAsync(client, cancellationToken);
+        return new Attempt(putResult.Succeeded ? putResult : null, lastResult.Succeeded ? false : isDropped ? true : null);
     }
+
+    /// <summary>
+    /// Returns whether the member responds on the regular connection but not on this one. The request on this connection is sent first and
+    /// gets twice as long, so that a member that delays both requests does not pass for a blocked connection.
+    /// </summary>
+    private async Task<bool> IsOnlyThisConnectionBlockedAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var timeout = _cluster.Probe.Timeout;
+        var responses = await Task.WhenAll(
+            client.PingAsync(timeout / 2, cancellationToken),
+            endpoint.Connection.UseAsync(regular => regular.PingAsync(timeout / 4, cancellationToken)));
+        return responses is [{ Kind: GrpcFailureKind.Deadline }, null];
+    }
+
+    /// <param name="Put">The result of the large put if it succeeded, otherwise null.</param>
+    /// <param name="IsDropped">Whether the large value blocked the connection, or null if the attempt was inconclusive.</param>
+    private sealed record Attempt(ProbeResult? Put, bool? IsDropped);
 
     private sealed record Outcome(bool IsDropped, Instant RecordedAt);
 }

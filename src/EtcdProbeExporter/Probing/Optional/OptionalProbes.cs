@@ -15,7 +15,7 @@ internal sealed class OptionalProbes
         var lease = IsLeaseEnabled(options) ? new LeaseProbe(endpoint, getLastPut) : null;
         var watchStarvation = options.ReadBesideWatch is { Length: > 0 } ? new WatchStarvationProbe(endpoint) : null;
         Watch = IsWatchEnabled(options) ? new WatchProbe(endpoint) : null;
-        LargeValues = options is { LargeValueEvery: > 0, Write: WriteMode.Put } ? new LargeValueProbe(endpoint, getLastPut) : null;
+        LargeValues = options is { LargeValueEvery: > 0, Write: WriteMode.Put } ? new LargeValueProbe(endpoint) : null;
 
         // These probes have no setting.
         var newConnections = new NewConnectionProbe(endpoint);
