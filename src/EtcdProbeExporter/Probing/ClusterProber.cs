@@ -115,7 +115,8 @@ internal sealed class ClusterProber : IDisposable
     public ClusterSnapshot GetSnapshot()
     {
         var operations = _clusterProbe.GetSnapshots();
-        var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations);
+        var since = _cluster.Pauses.GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout;
+        var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
         return new ClusterSnapshot
         {
@@ -126,10 +127,7 @@ internal sealed class ClusterProber : IDisposable
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
-            IsWritable = ProxyBackends.AcceptSomeWrites(endpoints, operations) ? true : IsWritable(
-                [.. puts],
-                _cluster.Pauses.GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
-                [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
+            IsWritable = IsWritable([.. puts], since, [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
         };
     }
 

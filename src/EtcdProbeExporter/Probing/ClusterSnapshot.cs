@@ -33,7 +33,7 @@ internal sealed record ClusterSnapshot
     /// <summary>
     /// Whether any endpoint probe or the cluster probe had a write acknowledged within the last interval plus timeout, excluding exporter
     /// pauses. Null if writes are disabled or skipped, if no put has completed yet, or if the only failures are specific to the exporter,
-    /// such as rejected credentials. It stays true while only some of the puts through a gRPC proxy time out.
+    /// such as rejected credentials.
     /// </summary>
     public required bool? IsWritable { get; init; }
 
@@ -43,17 +43,9 @@ internal sealed record ClusterSnapshot
     /// <summary>Returns the latest result of the cluster probe for an operation, or null if there is no current result.</summary>
     public ProbeResult? GetLastResult(ProbeOperation operation) => Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
 
-    /// <summary>
-    /// Returns the latest result of the cluster probe if it shows that the operation fails for all clients, or null otherwise. A timeout
-    /// does not show that while other requests succeed through a gRPC proxy.
-    /// </summary>
-    public ProbeResult? GetClusterFailure(ProbeOperation operation) => GetLastResult(operation) switch
-    {
-        { Failure: FailureReason.Timeout } when Endpoints.Any(e => e.HasWorkingBackend)
-            && (operation != ProbeOperation.Put || IsWritable == true) => null,
-        { Succeeded: false } failure => failure,
-        _ => null,
-    };
+    /// <summary>Returns the latest result of the cluster probe for an operation if it is a failure, or null otherwise.</summary>
+    public ProbeResult? GetClusterFailure(ProbeOperation operation) =>
+        GetLastResult(operation) is { Succeeded: false } failure ? failure : null;
 
     /// <summary>
     /// Returns when a probe ended, relative to this snapshot's wall clock. The system time may have changed since the probe.

@@ -122,11 +122,12 @@ internal sealed class EndpointProber : IDisposable
         }
     }
 
-    /// <summary>Runs a request of the cluster probe on this endpoint's connection.</summary>
-    public async Task<ProbeResult> SendAsync(ProbeOperation operation, Func<EtcdClient, Task<ProbeResult>> call)
+    /// <summary>Runs a request of the cluster probe, on this endpoint's connection or on a new one that is closed afterward.</summary>
+    public Task<ProbeResult> SendAsync(ProbeOperation operation, bool useNewConnection, Func<EtcdClient, Task<ProbeResult>> call)
     {
-        using var connection = Endpoint.Connection.Acquire();
-        return await Endpoint.Requests.SendAndRecordAsync(operation, connection.Client, () => call(connection.Client));
+        return useNewConnection ? Endpoint.Connection.UseSeparateConnectionAsync(SendOnAsync) : Endpoint.Connection.UseAsync(SendOnAsync);
+
+        Task<ProbeResult> SendOnAsync(EtcdClient client) => Endpoint.Requests.SendAndRecordAsync(operation, client, () => call(client));
     }
 
     public EndpointSnapshot GetSnapshot()

@@ -12,7 +12,8 @@ namespace EtcdProbeExporter.Probing;
 /// <remarks>
 /// The reported latency is that of the successful request. Time spent waiting for other endpoints is reported by their own probes. Requests
 /// share each <see cref="EndpointProber"/>'s connection: HTTP/2 keeps the streams independent, and a second connection per endpoint would
-/// double the memory that a large fleet needs.
+/// double the memory that a large fleet needs. An endpoint that fronts several members is tried twice, so that the probe also fails over
+/// between those members.
 /// </remarks>
 internal sealed partial class FailoverProber
 {
@@ -20,6 +21,12 @@ internal sealed partial class FailoverProber
     private static readonly TimeSpan MinHedgeDelay = TimeSpan.FromMilliseconds(100);
 
     private static readonly TimeSpan MaxHedgeDelay = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// The number of simultaneous requests in the second attempt through a proxy or gateway. Both assign members in rotation, so three
+    /// requests reach a working member even if two of five are unresponsive. Spaced requests could all reach the same member.
+    /// </summary>
+    private const int FanOut = 3;
 
     private readonly ILogger _logger;
     private readonly ClusterContext _cluster;
@@ -189,12 +196,17 @@ internal sealed partial class FailoverProber
         var startedAt = _time.Now();
         using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var call = new HedgedCall<EndpointProber, ProbeResult>(
-            (endpoint, token) => SendAsync(operation, endpoint, token), r => r.Succeeded, _time);
+        var call = new HedgedCall<(EndpointProber Prober, bool IsFanOut), ProbeResult>(
+            (attempt, token) => attempt.IsFanOut
+                ? FanOutAsync(operation, attempt.Prober, token)
+                : SendAsync(operation, attempt.Prober, useNewConnection: false, token),
+            r => r.Succeeded,
+            _time);
         try
         {
-            var order = OrderEndpoints(endpoints, tick.Number, e => HasFailed(e, operation), e => e.Endpoint.IsLearner);
-            if (await call.RunAsync(order, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not ({ } winner, { } success))
+            var order = OrderEndpoints(endpoints, tick.Number, e => GetLastFailure(e, operation) is not null, e => e.Endpoint.IsLearner);
+            var attempts = order.Select(e => (e, false)).Concat(order.Where(e => ShouldFanOut(e, operation)).Select(e => (e, true)));
+            if (await call.RunAsync(attempts, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not (({ } winner, _), { } success))
             {
                 return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
             }
@@ -207,13 +219,35 @@ internal sealed partial class FailoverProber
         }
     }
 
-    private static bool HasFailed(EndpointProber endpoint, ProbeOperation operation) =>
-        (operation == ProbeOperation.Put ? endpoint.LastPut : endpoint.LastGet) is { Succeeded: false };
+    private static FailureReason? GetLastFailure(EndpointProber prober, ProbeOperation operation) =>
+        (operation == ProbeOperation.Put ? prober.LastPut : prober.LastGet)?.Failure;
 
-    private async Task<ProbeResult> SendAsync(ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns whether more requests through the endpoint can reach other members. A gRPC proxy selects a member for each request. A
+    /// gateway selects one for each connection, and new connections are worth their handshakes and logins only after a timeout.
+    /// </summary>
+    private static bool ShouldFanOut(EndpointProber prober, ProbeOperation operation) => prober.Endpoint.Kind switch
+    {
+        EndpointKind.Proxy => true,
+        EndpointKind.Gateway => GetLastFailure(prober, operation) == FailureReason.Timeout,
+        _ => false,
+    };
+
+    /// <summary>Sends simultaneous requests through a proxy or gateway, and returns the first success.</summary>
+    private async Task<ProbeResult> FanOutAsync(ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
+    {
+        var useNewConnection = prober.Endpoint.Kind == EndpointKind.Gateway;
+        var call = new HedgedCall<EndpointProber, ProbeResult>(
+            (endpoint, token) => SendAsync(operation, endpoint, useNewConnection, token), r => r.Succeeded, _time);
+        return (await call.RunAsync(Enumerable.Repeat(prober, FanOut), hedgeDelay: TimeSpan.Zero, cancellationToken))?.Result
+            ?? SelectMostInformativeFailure(call.Failures);
+    }
+
+    private async Task<ProbeResult> SendAsync(
+        ProbeOperation operation, EndpointProber prober, bool useNewConnection, CancellationToken cancellationToken)
     {
         var label = prober.Endpoint.Address.Label;
-        var result = await prober.SendAsync(operation, client => operation == ProbeOperation.Put
+        var result = await prober.SendAsync(operation, useNewConnection, client => operation == ProbeOperation.Put
             ? new GuardedPut(_cluster, _keyProbe, label).PutAsync(client, cancellationToken)
             : _keyProbe.GetLinearizableAsync(client, cancellationToken));
         return result.Succeeded ? result : result with { Detail = $"{label}: {result.Detail}" };

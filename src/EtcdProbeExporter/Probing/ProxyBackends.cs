@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
@@ -11,27 +12,21 @@ internal static class ProxyBackends
     /// <summary>The number of consecutive timeouts after which an operation no longer shows that some member works.</summary>
     private const int MaxTimeouts = 5;
 
-    /// <summary>
-    /// The same limit for puts alone. It is higher because a periodic probe can reach the same member of the rotation many times in a row.
-    /// </summary>
-    private const int MaxPutTimeouts = 10;
-
     /// <summary>Computes <see cref="EndpointSnapshot.HasWorkingBackend"/> for each endpoint.</summary>
     /// <param name="clusterOperations">The cluster probe's operations, which count for a proxy if it is the only endpoint.</param>
+    /// <param name="since">
+    /// Unless some put or get has succeeded after this time, the whole cluster is failing and no proxy has a working backend. It uses the
+    /// clock of <see cref="PauseDetector.GetUnpausedTime"/>.
+    /// </param>
     public static IReadOnlyList<EndpointSnapshot> Mark(
-        IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<OperationSnapshot> clusterOperations) =>
+        IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<OperationSnapshot> clusterOperations, Instant since) =>
     [
         .. endpoints.Select(e => e is { Kind: EndpointKind.Proxy, MemberListUnresponsiveSince: null }
+            && e.Operations.Concat(clusterOperations).Any(o => NeedsQuorum(o) && o.LastSuccessAt > since)
             && e.Operations.Concat(endpoints.Count == 1 ? clusterOperations : [])
-                .Any(o => o.Operation is ProbeOperation.Put or ProbeOperation.Get && HasSucceededRecently(o, MaxTimeouts))
+                .Any(o => NeedsQuorum(o) && o is { Last: not null, TimeoutsSinceSuccess: < MaxTimeouts })
             ? e with { HasWorkingBackend = true } : e),
     ];
 
-    /// <summary>Returns whether some puts succeed through a proxy, even if the latest ones timed out.</summary>
-    public static bool AcceptSomeWrites(IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<OperationSnapshot> clusterOperations) =>
-        endpoints.Any(e => e.HasWorkingBackend && e.Operations.Concat(endpoints.Count == 1 ? clusterOperations : [])
-            .Any(o => o.Operation == ProbeOperation.Put && HasSucceededRecently(o, MaxPutTimeouts)));
-
-    private static bool HasSucceededRecently(OperationSnapshot operation, int maxTimeouts) =>
-        operation.Last is not null && operation.TimeoutsSinceSuccess < maxTimeouts;
+    private static bool NeedsQuorum(OperationSnapshot operation) => operation.Operation is ProbeOperation.Put or ProbeOperation.Get;
 }

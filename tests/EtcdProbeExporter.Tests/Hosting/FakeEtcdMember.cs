@@ -24,7 +24,7 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
             : request.RequiresLeader && Leader == 0 ? EtcdErrors.NoLeader
             : EtcdErrors.PermissionDenied;
         peer.Handlers["Put"] = _ => PutError is { } error ? error : new PutResponse { Header = CreateHeader() };
-        peer.Handlers["Range"] = _ => AreReadsBlocked ? null : new RangeResponse { Header = CreateHeader() };
+        peer.Handlers["Range"] = request => IsReadBlocked(request) ? null : new RangeResponse { Header = CreateHeader() };
         peer.Handlers["MemberList"] = _ =>
             new MemberListResponse { Header = CreateHeader(), Members = { MemberList.Select(m => m.ToMember()) } };
         peer.Handlers["HashKV"] = _ =>
@@ -45,8 +45,8 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
 
     public bool DeniesStatus { get; set; }
 
-    /// <summary>Whether Range requests get no response.</summary>
-    public bool AreReadsBlocked { get; set; }
+    /// <summary>Selects the Range requests that get no response.</summary>
+    public Predicate<RecordingServer.Request> IsReadBlocked { get; set; } = static _ => false;
 
     /// <summary>The error message to return for puts, or null to accept them.</summary>
     public string? PutError { get; set; }

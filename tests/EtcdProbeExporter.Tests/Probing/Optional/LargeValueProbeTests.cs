@@ -20,7 +20,7 @@ public sealed class LargeValueProbeTests
             TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(configuration, time), member.Address);
         await endpoint.Connection.UseAsync(client => endpoint.Requests.SendReadsAsync(client, CancellationToken.None));
         var probe = new OptionalProbes(endpoint, getLastPut: () => new ProbeResult()).LargeValues!;
-        member.AreReadsBlocked = true;
+        member.IsReadBlocked = static _ => true;
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
 
         var readsBefore = member.CountRequests("Range");
