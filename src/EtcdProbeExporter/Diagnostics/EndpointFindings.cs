@@ -174,7 +174,7 @@ internal static class EndpointFindings
         {
             var text = $"a put through {DisplayFormat.FormatEndpoint(probes, state.View)} took {DisplayFormat.FormatLatency(put.Duration)}"
                 + (put.BaselineLatency >= SlowWriteNoteThreshold / 10
-                    ? $", including {DisplayFormat.FormatLatency(put.BaselineLatency)} of network latency" : "");
+                    ? $", and the fastest recent read took {DisplayFormat.FormatLatency(put.BaselineLatency)}" : "");
             yield return (put.ExcessLatency >= SlowWriteWarningThreshold, probes.IsNetworkSlow) switch
             {
                 (false, _) => Finding.CreateNote(AlertCatalog.ProbeSlowWrites, endpoint.Label, text),
