@@ -13,6 +13,8 @@ public sealed class GatewayFailoverTests
     public async Task Cluster_probe_succeeds_on_a_new_connection_while_the_gateway_connection_hangs()
     {
         await using var gateway = await FakeEtcdMember.StartAsync(1);
+        await using var otherMember = await FakeEtcdMember.StartAsync(2);
+        gateway.MemberList = [gateway, otherMember];
         var configuration = ClusterConfiguration.Default with
         {
             Endpoints = [gateway.Address],
