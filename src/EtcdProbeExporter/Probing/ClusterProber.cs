@@ -38,15 +38,14 @@ internal sealed class ClusterProber : IDisposable
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
         _cluster = cluster;
-        Backoff = new WriteBackoff(cluster.Time);
-        _observer = Backoff.OnProbeEvent + observers;
+        _observer = observers;
         _time = cluster.Time;
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
-        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints) { Backoff = Backoff };
+        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
             StartEndpoint(address, EndpointSource.Configured);
@@ -59,8 +58,6 @@ internal sealed class ClusterProber : IDisposable
             RefreshCredentialsAsync,
             CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }
-
-    public WriteBackoff Backoff { get; }
 
     /// <summary>The endpoints that are currently probed.</summary>
     public IEnumerable<EndpointContext> Endpoints => _endpoints.Select(e => e.Endpoint);
@@ -118,7 +115,8 @@ internal sealed class ClusterProber : IDisposable
     public ClusterSnapshot GetSnapshot()
     {
         var operations = _clusterProbe.GetSnapshots();
-        var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations);
+        var since = _cluster.Pauses.GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout;
+        var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
         return new ClusterSnapshot
         {
@@ -129,10 +127,7 @@ internal sealed class ClusterProber : IDisposable
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
-            IsWritable = ProxyBackends.AcceptSomeWrites(endpoints, operations) ? true : IsWritable(
-                [.. puts],
-                _cluster.Pauses.GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
-                [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
+            IsWritable = IsWritable([.. puts], since, [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
         };
     }
 
@@ -181,10 +176,7 @@ internal sealed class ClusterProber : IDisposable
     {
         _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
         _cluster.Identity.Add(address.Label);
-        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source)
-        {
-            Backoff = Backoff,
-        };
+        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpoints = [.. _endpoints, prober];
