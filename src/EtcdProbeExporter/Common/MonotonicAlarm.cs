@@ -4,22 +4,26 @@ using Microsoft.Win32.SafeHandles;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// Wakes one thread after a delay. On Linux, it uses a timerfd (timerfd_create(2)), which has sub-millisecond resolution and can be
+/// Wakes one thread at a given time. On Linux, it uses a timerfd (timerfd_create(2)), which has sub-millisecond resolution and can be
 /// rescheduled without waking the thread. .NET offers neither. Elsewhere, it waits whole milliseconds, and rescheduling wakes the thread.
 /// </summary>
 internal sealed partial class MonotonicAlarm : IDisposable
 {
-    // These values are the same on x86-64 and arm64 (include/uapi/linux/time.h, include/uapi/asm-generic/fcntl.h).
+    // These values are the same on x86-64 and arm64 (include/uapi/linux/time.h, include/uapi/asm-generic/fcntl.h, timerfd.h).
     private const int ClockMonotonic = 1;
     private const int CloseOnExec = 0x80000;
+    private const int AbsoluteTime = 1;
 
+    private readonly TimeProvider _time;
     private readonly SafeFileHandle? _timerFile;
     private readonly AutoResetEvent _rescheduled = new(false);
-    private volatile int _delayMilliseconds = Timeout.Infinite;
+    private long _dueAtTicks = long.MaxValue;
 
+    /// <param name="time">A provider with the system's timestamps, which .NET reads from CLOCK_MONOTONIC on Linux.</param>
     /// <param name="useTimerFile">False to use the portable implementation on Linux too.</param>
-    public MonotonicAlarm(bool useTimerFile = true)
+    public MonotonicAlarm(TimeProvider time, bool useTimerFile = true)
     {
+        _time = time;
         if (useTimerFile && OperatingSystem.IsLinux() && nint.Size == 8
             && CreateTimerFile(ClockMonotonic, CloseOnExec) is >= 0 and var descriptor)
         {
@@ -27,19 +31,22 @@ internal sealed partial class MonotonicAlarm : IDisposable
         }
     }
 
-    /// <summary>Replaces the previous alarm time. Calls must not overlap.</summary>
-    public void Set(TimeSpan delay)
+    /// <summary>
+    /// Replaces the previous alarm time. The time is absolute, so a slow or suspended call does not postpone the alarm. Calls must not
+    /// overlap.
+    /// </summary>
+    public void Set(Instant dueAt)
     {
         if (_timerFile is null)
         {
-            _delayMilliseconds = (int)Math.Clamp(Math.Ceiling(delay.TotalMilliseconds), 0, int.MaxValue);
+            Volatile.Write(ref _dueAtTicks, dueAt.Ticks);
             _rescheduled.Set();
             return;
         }
 
-        var (seconds, ticks) = Math.DivRem(Math.Max(delay.Ticks, 1), TimeSpan.TicksPerSecond); // A delay of zero would disarm the timer.
+        var (seconds, ticks) = Math.DivRem(Math.Max(dueAt.Ticks, 1), TimeSpan.TicksPerSecond); // A time of zero would disarm the timer.
         var setting = new TimerSetting(0, 0, seconds, ticks * TimeSpan.NanosecondsPerTick);
-        if (SetTimerFile(_timerFile, 0, in setting, 0) != 0)
+        if (SetTimerFile(_timerFile, AbsoluteTime, in setting, 0) != 0)
         {
             throw new IOException($"timerfd_settime failed: {Marshal.GetLastPInvokeErrorMessage()}");
         }
@@ -54,9 +61,9 @@ internal sealed partial class MonotonicAlarm : IDisposable
             return;
         }
 
-        while (_rescheduled.WaitOne(_delayMilliseconds))
+        while (_rescheduled.WaitOne(GetRemainingMilliseconds()))
         {
-            // Wait again with the new delay.
+            // Wait again until the new time.
         }
     }
 
@@ -65,6 +72,9 @@ internal sealed partial class MonotonicAlarm : IDisposable
         _timerFile?.Dispose();
         _rescheduled.Dispose();
     }
+
+    private int GetRemainingMilliseconds() =>
+        (int)Math.Clamp(Math.Ceiling((new Instant(Volatile.Read(ref _dueAtTicks)) - _time.Now()).TotalMilliseconds), 0, int.MaxValue);
 
     [LibraryImport("libc", EntryPoint = "timerfd_create")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

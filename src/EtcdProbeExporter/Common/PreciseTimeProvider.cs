@@ -14,7 +14,6 @@ internal sealed class PreciseTimeProvider : TimeProvider
     public static readonly PreciseTimeProvider Instance = new();
 
     private static readonly TimeSpan MaxSleepDuration = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan MaxAlarmError = TimeSpan.FromMilliseconds(1);
 
     private readonly Lock _lock = new();
     private readonly TimerHeap<PreciseTimer> _timers = new();
@@ -56,7 +55,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
             if (_alarm is null)
             {
                 _cpuStat = new CgroupCpuStat(this);
-                _alarm = new MonotonicAlarm();
+                _alarm = new MonotonicAlarm(this);
                 new Thread(Run) { IsBackground = true, Name = "timers" }.Start();
             }
         }
@@ -123,13 +122,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
 
         _alarmAt = alarmAt;
         Pauses.ExpectHeartbeatAt(alarmAt);
-        Instant setAt;
-        do
-        {
-            setAt = this.Now();
-            alarm.Set(alarmAt - setAt);
-        }
-        while (this.Now() - setAt > MaxAlarmError); // If this thread was suspended in between, the delay was too long.
+        alarm.Set(alarmAt);
     }
 
     /// <summary>A timer whose callback runs on the thread pool, so that a slow callback does not delay other timers.</summary>
