@@ -181,7 +181,8 @@ public sealed class DashboardDeploymentTests
     private static string GetFirstQuery(string panel) => Expand(Queries.First(query => query.Panel == panel).Expression);
 
     private static string Expand(string query, string job = Job) => Regex.Replace(
-        query.Replace("$__rate_interval", "4m", StringComparison.Ordinal).Replace("$job", job, StringComparison.Ordinal),
+        Dashboards.UseRegexMatchers(query).Replace("$__rate_interval", "4m", StringComparison.Ordinal)
+            .Replace("$job", job, StringComparison.Ordinal),
         @"\$(instance|etcd_cluster|endpoint)\b",
         ".+");
 

@@ -90,7 +90,9 @@ public sealed class DashboardQueryTests
         async Task CheckQueryAsync(string source, string panel, string expression, bool instant, bool isTile = false)
         {
             var query = Regex.Replace(
-                expression.Replace("$__rate_interval", "15s", StringComparison.Ordinal), @"\$(job|instance|etcd_cluster|endpoint)\b", ".*");
+                Dashboards.UseRegexMatchers(expression).Replace("$__rate_interval", "15s", StringComparison.Ordinal),
+                @"\$(job|instance|etcd_cluster|endpoint)\b",
+                ".*");
             var (error, series) = await prometheus.CountSeriesAsync(query, instant);
             if (error is not null)
             {

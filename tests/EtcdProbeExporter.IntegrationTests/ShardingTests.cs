@@ -106,8 +106,10 @@ public sealed class ShardingTests : IAsyncLifetime
             var total = 0;
             foreach (var (_, type, expression) in panel)
             {
-                var query = Regex.Replace(expression, @"\$(__rate_interval|job|instance|etcd_cluster|endpoint)\b", variable =>
-                    variable.Value switch { "$__rate_interval" => "1m", "$etcd_cluster" => cluster, _ => ".*" });
+                var query = Regex.Replace(
+                    Dashboards.UseRegexMatchers(expression),
+                    @"\$(__rate_interval|job|instance|etcd_cluster|endpoint)\b",
+                    variable => variable.Value switch { "$__rate_interval" => "1m", "$etcd_cluster" => cluster, _ => ".*" });
                 var (error, series) = await _prometheus.CountSeriesAsync(query, instant: true);
                 total += series;
                 if (error is not null || (type == "stat" && series > 1))

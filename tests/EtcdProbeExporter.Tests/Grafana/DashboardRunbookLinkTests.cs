@@ -36,7 +36,7 @@ public sealed class DashboardRunbookLinkTests
     {
         var variable = GetShipped(file).Variable("exporter");
 
-        variable.GetProperty("definition").GetString().Should()
+        Dashboards.UseRegexMatchers(GetString(variable, "definition")).Should()
             .Be("""label_values(etcd_probe_endpoint_configured{etcd_cluster=~"$etcd_cluster"}, instance)""");
         variable.GetProperty("multi").GetBoolean().Should().BeFalse("a URL has only one host");
         variable.GetProperty("includeAll").GetBoolean().Should().BeFalse("a URL has only one host");
@@ -63,8 +63,9 @@ public sealed class DashboardRunbookLinkTests
     [MemberData(nameof(Files))]
     public void Setting_runbook_url_hides_only_the_exporter_variable(string file)
     {
-        GetHiddenVariables(GetShipped(file)).Should().BeEmpty();
-        GetHiddenVariables(Generate(file, "runbook_url=https://wiki.example.com/{name}")).Should().Equal("exporter");
+        GetHiddenVariables(GetShipped(file)).Should().NotContain("exporter");
+        GetHiddenVariables(Generate(file, "runbook_url=https://wiki.example.com/{name}")).Should()
+            .BeEquivalentTo(GetHiddenVariables(GetShipped(file)).Append("exporter"));
     }
 
     private static Dashboards.Dashboard GetShipped(string file) => Dashboards.All.Single(d => d.File == file);

@@ -111,7 +111,7 @@ public sealed class DashboardTests
         {
             Regex.Matches(expression, @"(?:rate|increase|deriv)\([^\[]*\[([^\]]+)\]").Select(m => m.Groups[1].Value)
                 .Except(["$__rate_interval", "1h"]).Should().BeEmpty(panel);
-            if (!expression.Contains("etcd_cluster=~\"$etcd_cluster\"", StringComparison.Ordinal))
+            if (!Dashboards.UseRegexMatchers(expression).Contains(Dashboards.AnyClusterMatcher, StringComparison.Ordinal))
             {
                 expression.Should().ContainAny(["process_", "etcd_probe_exporter_scheduler_lag", "etcd_probe_disk_"], panel);
             }

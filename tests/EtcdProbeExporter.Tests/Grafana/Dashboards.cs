@@ -5,11 +5,20 @@ namespace EtcdProbeExporter.Tests.Grafana;
 /// <summary>Loads the shipped dashboards from their JSON files.</summary>
 internal static class Dashboards
 {
+    /// <summary>The matcher for the cluster variable on a dashboard that shows one cluster.</summary>
+    public const string OneClusterMatcher = "etcd_cluster=\"${etcd_cluster:raw}\"";
+
+    /// <summary>The matcher for the cluster variable on a dashboard that shows several clusters.</summary>
+    public const string AnyClusterMatcher = "etcd_cluster=~\"$etcd_cluster\"";
+
     public static string DirectoryPath { get; } = Path.Combine(Repository.Root, "grafana", "dashboards");
 
     public static IReadOnlyList<Dashboard> All { get; } =
         [.. Directory.GetFiles(DirectoryPath, "*.json").Order(StringComparer.Ordinal).Select(f =>
             new Dashboard(Path.GetFileName(f), JsonDocument.Parse(File.ReadAllText(f)).RootElement))];
+
+    /// <summary>Makes every variable of a query a regular expression, so that a test can substitute a wildcard.</summary>
+    public static string UseRegexMatchers(string query) => query.Replace(OneClusterMatcher, AnyClusterMatcher, StringComparison.Ordinal);
 
     internal sealed record Dashboard(string File, JsonElement Json)
     {
