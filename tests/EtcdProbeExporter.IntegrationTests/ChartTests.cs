@@ -56,6 +56,31 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         await UninstallAsync("restricted", "probe");
     }
 
+    [ReleasedChartFact]
+    public async Task Upgrade_keeps_an_installed_watchdog_unless_a_value_disables_it()
+    {
+        const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
+        await cluster.CreateNamespaceAsync("watchdog", "restricted");
+        await InstallReleasedChartAsync("probe", "watchdog", Endpoints);
+
+        (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints)).Should().BeTrue("the values are unchanged");
+        (await UpgradeHasWatchdogAsync("watchdog")).Should().BeTrue("a second upgrade keeps it too");
+        await HelmAsync("watchdog", "rollback", "probe", "1");
+        (await UpgradeHasWatchdogAsync("watchdog", "--reuse-values")).Should().BeTrue("the values are reused");
+        (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints, "--set=prometheusRule.watchdog=false")).Should().BeFalse();
+    }
+
+    [ReleasedChartFact]
+    public async Task Upgrade_adds_a_watchdog_only_if_a_value_enables_it()
+    {
+        const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
+        await cluster.CreateNamespaceAsync("no-watchdog", "restricted");
+        await InstallChartAsync("766ca31f:deploy/helm/etcd-probe-exporter", "probe", "no-watchdog", Endpoints);
+
+        (await UpgradeHasWatchdogAsync("no-watchdog")).Should().BeFalse();
+        (await UpgradeHasWatchdogAsync("no-watchdog", "--reuse-values", "--set=prometheusRule.watchdog=true")).Should().BeTrue();
+    }
+
     [KubernetesFact]
     public async Task Release_names_that_are_not_valid_Service_names_can_be_installed()
     {
@@ -143,14 +168,23 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     private Task<string> HelmAsync(string namespaceName, params string[] arguments) =>
         cluster.Server.HelmAsync([.. arguments, "--namespace", namespaceName]);
 
-    private async Task InstallReleasedChartAsync(string release, string namespaceName, params string[] values)
+    private async Task<bool> UpgradeHasWatchdogAsync(string namespaceName, params string[] arguments)
+    {
+        await HelmAsync(namespaceName, ["upgrade", "probe", Chart, .. arguments]);
+        var rules = await cluster.ListAsync($"/apis/monitoring.coreos.com/v1/namespaces/{namespaceName}/prometheusrules");
+        return rules.Single().ToJsonString().Contains("\"alert\":\"EtcdProbeWatchdog\"", StringComparison.Ordinal);
+    }
+
+    private Task InstallReleasedChartAsync(string release, string namespaceName, params string[] values) =>
+        InstallChartAsync(ReleasedChartFactAttribute.Tree, release, namespaceName, values);
+
+    private async Task InstallChartAsync(string tree, string release, string namespaceName, params string[] values)
     {
         var directory = Directory.CreateTempSubdirectory("etcd-probe-chart-");
         try
         {
             var archive = Path.Combine(directory.FullName, "chart.tgz");
-            await RunningProcess.RunAsync(
-                "git", ["-C", Repository.Root, "archive", "--prefix=chart/", "--output", archive, ReleasedChartFactAttribute.Tree]);
+            await RunningProcess.RunAsync("git", ["-C", Repository.Root, "archive", "--prefix=chart/", "--output", archive, tree]);
             await HelmAsync(namespaceName, ["install", release, archive, Registry, .. values]);
         }
         finally

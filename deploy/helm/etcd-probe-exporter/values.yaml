@@ -7,7 +7,7 @@ enabled: true
 etcd:
   # Selects which etcd to probe and how the exporter is deployed:
   #   kubeadm, k3s, rke2, talos  This Kubernetes cluster's own etcd. Runs a DaemonSet on the etcd nodes and mounts their CA certificate and
-  #                              client key pair. The namespace must allow privileged pods, as kube-system usually does.
+  #                              client key pair. The namespace must allow privileged pods.
   #   kubeadm-sidecar            The exporter runs as a sidecar in kubeadm's etcd static pods (see docs/kubernetes.md).
   #   ""                         Any other etcd cluster. Runs a Deployment that probes etcd.endpoints.
   distribution: ""
@@ -213,7 +213,8 @@ prometheusRule:
   additionalLabels: {}
   annotations: {}
   # Installs EtcdProbeWatchdog, which always fires. Route it first, because kube-prometheus-stack discards only the alert named Watchdog.
-  watchdog: false
+  # If null, helm upgrade keeps the alert if it is installed. helm template and Argo CD cannot check that, so set true to keep it there.
+  watchdog: null
   # Alerts to omit, such as {EtcdTermDivergence: true}.
   disabled: {}
   # The keys of "etcd-probe-exporter rules --values", dotted or nested (see docs/rules.md). For example:
@@ -229,6 +230,7 @@ prometheusRule:
 
 # AlertmanagerConfig with inhibition rules, so that a hung disk pages once. It is installed with the PrometheusRule, if the cluster has the
 # CRD. The operator applies it only to alerts whose namespace label is its own namespace, so every alert gets that label.
+# kube-prometheus-stack groups notifications by that label, so critical alerts need the route that the installation notes print.
 alertmanagerConfig:
   enabled: true
   namespace: ""

@@ -1,6 +1,9 @@
 # Prometheus Operator resources: scrape targets, alerting rules and inhibition rules. If you do not use the operator, remove this component
 # from the overlay. The rules omit EtcdProbeWatchdog. To include it or to change other settings, replace prometheusrule.yaml with the output
 # of: etcd-probe-exporter rules --output DIR --set labels.namespace=kube-system
+#
+# Critical alerts need their own route in your Alertmanager configuration, or they wait up to 5 minutes behind other alerts of their
+# namespace. See "Route critical alerts" in docs/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [servicemonitor.yaml, scrapeconfig.yaml, prometheusrule.yaml, alertmanagerconfig.yaml]

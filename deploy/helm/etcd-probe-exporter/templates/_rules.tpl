@@ -33,7 +33,7 @@ settings and rule templates, and a test compares the result with the output of t
 
   {{- /* The chart's own choices, which explicit settings override. */}}
   {{- $overrides := deepCopy (get $catalog.profiles $profile) }}
-  {{- $_ := set $overrides "EtcdProbeWatchdog.enabled" (toString (default false .Values.prometheusRule.watchdog)) }}
+  {{- $_ := set $overrides "EtcdProbeWatchdog.enabled" (include "exporter.hasWatchdog" .) }}
   {{- range $alert, $disabled := .Values.prometheusRule.disabled }}
     {{- $keys := list }}
     {{- range $key, $setting := $catalog.rules }}
@@ -87,6 +87,24 @@ settings and rule templates, and a test compares the result with the output of t
   {{- $_ = set . "exporterRuleSettings" (toJson (dict "texts" $texts "numbers" $numbers "labels" $labels)) }}
 {{- end }}
 {{- .exporterRuleSettings }}
+{{- end }}
+
+{{- /*
+Returns "true" or "false". Unless the values decide, an upgrade keeps an installed EtcdProbeWatchdog, because removing it would trip a dead
+man's switch. The PrometheusRule is still in the release's namespace if this upgrade moves it.
+*/}}
+{{- define "exporter.hasWatchdog" -}}
+{{- $enabled := .Values.prometheusRule.watchdog }}
+{{- if and (kindIs "invalid" $enabled) .Release.IsUpgrade .Values.prometheusRule.enabled }}
+  {{- $installed := dict }}
+  {{- range list .Values.prometheusRule.namespace (include "exporter.namespace" .) .Release.Namespace | compact | uniq }}
+    {{- if not $installed }}{{ $installed = lookup "monitoring.coreos.com/v1" "PrometheusRule" . (include "exporter.fullname" $) }}{{ end }}
+  {{- end }}
+  {{- range ($installed.spec).groups }}
+    {{- range .rules }}{{ if eq (toString .alert) "EtcdProbeWatchdog" }}{{ $enabled = true }}{{ end }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- default false $enabled }}
 {{- end }}
 
 {{- /* Takes the contents of files/settings.json, a key and a text. */}}
