@@ -65,6 +65,31 @@ public sealed class HistoryTests : IDisposable
         (await ExporterProcess.RunAsync(["report", "--url", $"http://127.0.0.1:{Ports.Next()}"])).ExitCode.Should().Be(1);
     }
 
+    /// <summary>Of three shards, shard 0 owns the name "b", and shard 2 owns "a".</summary>
+    [Fact]
+    [Trait("EachRelease", "no")]
+    public async Task Starting_a_shard_leaves_the_incident_of_another_shard_open_in_their_journal()
+    {
+        await using var file = new ConfigurationFile($$"""
+            journal: { file: {{JournalFile}} }
+            clusters:
+              - { name: a, endpoints: '127.0.0.1:{{Ports.Next()}}', probe: { interval: 1s } }
+              - { name: b, endpoints: '127.0.0.1:{{Ports.Next()}}', probe: { interval: 1s } }
+            """);
+        await using var first = await ExporterProcess.StartAsync(["--config.file", file.Path, "--shard=2", "--total-shards=3"]);
+        await WaitForReportAsync("a");
+
+        await using var second = await ExporterProcess.StartAsync(["--config.file", file.Path, "--shard=0", "--total-shards=3"]);
+
+        (await WaitForReportAsync("b")).Should().Contain("\"ended\": null", Exactly.Twice());
+
+        Task<string> WaitForReportAsync(string cluster) => Condition.EventuallyAsync(
+            async () => (await ExporterProcess.RunAsync(["report", "--journal", JournalFile, "-o", "json"])).Output,
+            report => report.Contains($"\"cluster\": \"{cluster}\"", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(40),
+            $"the journal has an incident of cluster {cluster}");
+    }
+
     /// <summary>
     /// Kills the exporter during a series of reloads, each of which writes a journal entry. JOURNAL_KILLS sets the number of kills. The
     /// file starts almost full, so it is rotated shortly before or during a kill.

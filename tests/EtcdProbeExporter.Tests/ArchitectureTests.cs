@@ -96,7 +96,7 @@ public sealed partial class ArchitectureTests
             "Etcd/Connection/DnsResolver", "Metrics/ProcessMetrics", "Metrics/ProcessState");
         FindFilesContaining("RS0030").Should().BeEquivalentTo(
             "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/Connection/HttpClientFactory.cs",
-            "Hosting/ExporterHost.cs");
+            "Hosting/ExporterHost.cs", "Hosting/SystemdWatchdog.cs");
     }
 
     /// <summary>

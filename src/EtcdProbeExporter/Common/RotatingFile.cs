@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Common;
 
 /// <summary>
 /// An append-only file of lines that is rotated when it reaches a size limit. Each line is a single write(2) at the end of the file, so a
-/// crash can truncate only the last line and two processes can share the file. The file is reopened for every line because tools such as
+/// crash can truncate only the last line. Several processes can share the file. It is reopened for every line because tools such as
 /// logrotate may move, delete or replace it. Methods throw <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/>.
 /// </summary>
 internal sealed class RotatingFile
@@ -68,16 +68,11 @@ internal sealed class RotatingFile
     /// <param name="maxBytes">The maximum number of bytes to read, counted from the end.</param>
     public static IEnumerable<string> ReadLines(string path, long maxBytes = long.MaxValue)
     {
-        var currentLength = File.Exists(path) ? new FileInfo(path).Length : 0;
-        if (maxBytes > currentLength && File.Exists(GetRotatedPath(path)))
-        {
-            foreach (var line in ReadTail(GetRotatedPath(path), maxBytes - currentLength))
-            {
-                yield return line;
-            }
-        }
-
-        foreach (var line in currentLength > 0 ? ReadTail(path, maxBytes) : [])
+        // Another process may rotate the file at any time. In this order, a rotation can repeat lines but cannot hide the latest ones.
+        using var current = OpenForReading(path);
+        var remaining = maxBytes - (current?.Length ?? 0);
+        using var rotated = remaining > 0 ? OpenForReading(GetRotatedPath(path)) : null;
+        foreach (var line in ReadTail(rotated, remaining).Concat(ReadTail(current, maxBytes)))
         {
             yield return line;
         }
@@ -85,46 +80,66 @@ internal sealed class RotatingFile
 
     /// <summary>Appends a line, and rotates the file first if the line does not fit.</summary>
     /// <param name="line">The line, including its line break.</param>
-    /// <returns>True if this is the first line in the file. Any earlier lines were then rotated, moved or deleted.</returns>
-    public bool Append(ReadOnlySpan<byte> line)
+    /// <returns>The length of the file before and after the write.</returns>
+    public (long Before, long After) Append(ReadOnlySpan<byte> line)
     {
-        var file = Open(_path);
-        try
+        using (var file = Open(_path))
         {
-            if (RandomAccess.GetLength(file) is > 0 and var length && length + line.Length > _maxFileSize)
+            if (!IsFull(RandomAccess.GetLength(file), line))
             {
-                File.Move(_path, GetRotatedPath(_path), overwrite: true);
-                file.Dispose();
-                file = Open(_path);
+                return Write(file, line);
             }
 
-            return Write(file, line) == 0;
+            // Another process may have rotated the file since it was opened. A second rotation would overwrite all older lines.
+            LockUntilClosed(file);
+            using var atPath = Open(_path);
+            if (IsFull(RandomAccess.GetLength(atPath), line))
+            {
+                File.Move(_path, GetRotatedPath(_path), overwrite: true);
+            }
         }
-        finally
-        {
-            file.Dispose();
-        }
+
+        using var next = Open(_path);
+        return Write(next, line);
     }
 
-    /// <summary>Writes a line and returns the length of the file before the write.</summary>
-    private static long Write(SafeFileHandle file, ReadOnlySpan<byte> line)
+    private bool IsFull(long length, ReadOnlySpan<byte> line) => length > 0 && length + line.Length > _maxFileSize;
+
+    private static (long Before, long After) Write(SafeFileHandle file, ReadOnlySpan<byte> line)
     {
         var length = RandomAccess.GetLength(file);
         try
         {
             RandomAccess.Write(file, EndsWithPartialLine(file, length) ? [LineBreak, .. line] : line, length);
-            return length;
         }
         catch (IOException)
         {
             RemovePartialLine(file, length, line);
             throw;
         }
+
+        return (length, RandomAccess.GetLength(file));
     }
 
-    private static IEnumerable<string> ReadTail(string path, long maxBytes)
+    private static FileStream? OpenForReading(string path)
     {
-        using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        try
+        {
+            return File.Exists(path) ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete) : null;
+        }
+        catch (FileNotFoundException)
+        {
+            return null; // Another process has just rotated the file.
+        }
+    }
+
+    private static IEnumerable<string> ReadTail(FileStream? stream, long maxBytes)
+    {
+        if (stream is not { Length: > 0 })
+        {
+            yield break;
+        }
+
         stream.Position = Math.Max(0, stream.Length - maxBytes);
         using var reader = new StreamReader(stream, CorruptionMarkingUtf8);
         while (reader.ReadLine() is { } line)
@@ -186,7 +201,28 @@ internal sealed class RotatingFile
         }
     }
 
+    /// <summary>
+    /// Waits for an exclusive open file description lock (fcntl(2)). flock(2) would make other .NET processes fail to open the file. A file
+    /// system without locks still works for a single writer, so the result is ignored.
+    /// </summary>
+    private static void LockUntilClosed(SafeFileHandle file)
+    {
+        const int LockAndWaitCommand = 38;
+        const short WriteLock = 1;
+        if (OperatingSystem.IsLinux() && nint.Size == 8)
+        {
+            _ = Fcntl(file, LockAndWaitCommand, new FileLock(WriteLock, 0, 0, 0, 0));
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "fcntl")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Fcntl(SafeFileHandle file, int command, in FileLock argument);
+
     [DllImport("libc", EntryPoint = "fcntl")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Fcntl(SafeFileHandle file, int command, int argument);
+
+    /// <summary>The 64-bit layout of <c>struct flock</c>. A length of zero covers the whole file.</summary>
+    private readonly record struct FileLock(short Type, short Whence, long Start, long Length, int ProcessId);
 }

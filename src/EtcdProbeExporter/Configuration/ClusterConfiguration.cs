@@ -38,6 +38,13 @@ internal sealed record ClusterConfiguration
 
     public ProbeConfiguration Probe { get; init; } = new();
 
+    /// <summary>
+    /// Returns whether one of the addresses is configured, under any name. After a reload, only a shared address shows that this is still
+    /// the same cluster, because the names of the cluster and its endpoints can be reused for other servers.
+    /// </summary>
+    public bool SharesAddressWith(IEnumerable<EndpointAddress> addresses) =>
+        addresses.Any(address => Endpoints.Any(e => e.Authority == address.Authority));
+
     // The generated equality would compare the lists by reference.
     public bool Equals(ClusterConfiguration? other) =>
         other is not null

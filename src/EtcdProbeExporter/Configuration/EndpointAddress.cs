@@ -45,6 +45,9 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
 
     private string TcpAuthority { get; } = $"{HostName.FormatForUrl(Host)}:{Port}";
 
+    /// <summary>Returns whether both endpoints have the same label and address, so that results of one also describe the other.</summary>
+    public bool IsSameEndpoint(EndpointAddress other) => Label == other.Label && Authority == other.Authority;
+
     public override string ToString() => Socket is null ? $"{Scheme}://{Authority}" : $"{(IsTls ? "unixs" : "unix")}://{Socket.Path}";
 
     /// <summary>

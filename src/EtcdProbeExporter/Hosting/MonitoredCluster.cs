@@ -42,6 +42,7 @@ internal sealed class MonitoredCluster : IDisposable
     public MonitoredCluster(ClusterContext context, MetricsCollector metrics, HistoryStore history, MonitoredCluster? predecessor = null)
     {
         Context = context;
+        Liveness = new ClusterLiveness(context.Probe);
         _historyStore = history;
         _predecessor = predecessor;
         _standbyStartedAt = predecessor?._predecessor is not null ? predecessor._standbyStartedAt : context.Time.GetTimestamp();
@@ -66,13 +67,30 @@ internal sealed class MonitoredCluster : IDisposable
 
     public ClusterMonitor Monitor { get; }
 
+    public ClusterLiveness Liveness { get; }
+
     /// <summary>Whether the cluster has been probed, with this configuration or an earlier one.</summary>
     public bool IsReady => _wasPredecessorReady || Monitor.IsFirstRoundComplete;
 
     /// <summary>
     /// The latest report. After an internal error, or if evaluations have stopped, it reports an error instead of earlier results.
     /// </summary>
-    public ClusterReport Latest => _predecessor?.Latest ?? (_latest!.State.Probes.IsExpired ? CreateEvaluationErrorReport() : _latest);
+    public ClusterReport Latest => Liveness.HasEvaluationStopped ? CreateEvaluationErrorReport()
+        : _predecessor?.Latest ?? (_latest!.State.Probes.IsExpired ? CreateEvaluationErrorReport() : _latest);
+
+    /// <inheritdoc cref="ClusterLiveness.Update"/>
+    public bool UpdateLiveness(TimeSpan elapsed)
+    {
+        var hasProgress = Liveness.Update(Monitor.Latest, elapsed);
+
+        // A stuck timer thread looks like an endless pause, during which the state does not expire by itself.
+        for (var cluster = this; cluster is not null; cluster = cluster._predecessor)
+        {
+            cluster._instruments.IsStateExpired = Liveness.HasEvaluationStopped;
+        }
+
+        return hasProgress;
+    }
 
     public void Start()
     {
@@ -145,6 +163,7 @@ internal sealed class MonitoredCluster : IDisposable
 
     private void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
+        Liveness.OnProbeEvent(endpoint, probeEvent);
         _history?.OnProbeEvent(endpoint, probeEvent);
         _instruments.OnProbeEvent(endpoint, probeEvent);
     }

@@ -29,6 +29,10 @@ internal sealed class ProbingService(
 
     public bool IsReady => manager.Clusters.All(cluster => cluster.IsReady);
 
+    public string? LivenessError => manager.Clusters
+        .Select(cluster => cluster.Liveness.Error is { } error ? $"cluster {cluster.Context.Name}: {error}" : null)
+        .FirstOrDefault(error => error is not null);
+
     public IReadOnlyList<ClusterReport> GetClusterReports() => [.. manager.Clusters.Select(cluster => cluster.Latest)];
 
     public ClusterContext? FindClusterContext(string cluster) => manager.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.Context;

@@ -48,7 +48,8 @@ internal static class ServiceRegistration
         .AddSingleton<ReloadReporter>()
         .AddSingleton<ProbingService>()
         .AddSingleton<IExporterStatus>(provider => provider.GetRequiredService<ProbingService>())
-        .AddHostedService(provider => provider.GetRequiredService<ProbingService>());
+        .AddHostedService(provider => provider.GetRequiredService<ProbingService>())
+        .AddHostedService(CreateLivenessMonitor);
 
     public static IServiceCollection AddWeb(this IServiceCollection services, WebConfiguration web)
     {
@@ -73,10 +74,23 @@ internal static class ServiceRegistration
         });
     }
 
+    private static LivenessMonitor CreateLivenessMonitor(IServiceProvider provider)
+    {
+        var manager = provider.GetRequiredService<ClusterManager>();
+        var logger = provider.CreateLogger(LogCategories.Hosting);
+        return new LivenessMonitor(
+            () => manager.Clusters,
+            new SystemdWatchdog(provider.GetRequiredService<CliEnvironment>().GetVariable, logger).SendKeepAlive,
+            provider.GetRequiredService<PauseDetector>(),
+            provider.GetRequiredService<InternalErrorReporter>(),
+            logger);
+    }
+
     private static Journal OpenJournal(IServiceProvider provider, JournalConfiguration configuration)
     {
         var (journal, error) = Journal.Open(
             configuration,
+            JournalWriter.FromConfiguration(provider.GetRequiredService<LoadedConfiguration>().Configuration),
             provider.GetRequiredService<InternalErrorReporter>(),
             provider.GetRequiredService<TimeProvider>(),
             provider.CreateLogger(LogCategories.Journal));

@@ -41,6 +41,7 @@ internal sealed class ClusterHistory(
     private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
     private WriteTally _writes;
     private Diagnosis? _previous;
+    private IReadOnlyList<EndpointSnapshot> _endpoints = []; // As of the latest evaluation, even if it was not recorded.
     private DisruptionMemory _memory = DisruptionMemory.None;
     private Instant _evaluatedAt;
     private DateTimeOffset _takenAt;
@@ -66,12 +67,27 @@ internal sealed class ClusterHistory(
     }
 
     /// <summary>Starts or resumes recording. The previous cluster state is discarded, because it may be out of date.</summary>
-    /// <param name="probe">The probe settings. An incident closes after ten successful ticks, as a slow endpoint recovers.</param>
-    public void Start(ProbeConfiguration probe)
+    /// <param name="configuration">
+    /// The configuration from now on. If it keeps none of the probed addresses, the open incident is closed, because the new endpoints
+    /// cannot show whether the old ones recovered.
+    /// </param>
+    public void Start(ClusterConfiguration configuration)
     {
+        // An incident closes after ten successful ticks, as a slow endpoint recovers.
+        var probe = configuration.Probe;
         var recoveryPeriod = TimeSpan.FromSeconds(Math.Clamp(probe.Interval.TotalSeconds * OperationState.MaxRecentTicks, 10, 60));
         lock (_lock)
         {
+            var probed = _endpoints.Select(e => e.Address).ToList();
+            if (probed.Count > 0 && !configuration.SharesAddressWith(probed))
+            {
+                Stop("the cluster's endpoints were replaced in the configuration");
+                _writes = default;
+                _recentWrites.Clear();
+            }
+
+            var moved = probed.Where(old => configuration.Endpoints.Any(e => e.Label == old.Label && !e.IsSameEndpoint(old)));
+            _memory = _memory with { StalledDisks = _memory.StalledDisks.RemoveRange(moved.Select(address => address.Label)) };
             _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
             _previous = null;
             _memory = _memory with { Interval = probe.Interval, Timeout = probe.Timeout, Suspects = _memory.Suspects.Clear() };
@@ -138,6 +154,7 @@ internal sealed class ClusterHistory(
         lock (_lock)
         {
             _memory = diagnosis.Memory;
+            _endpoints = state.Probes.Endpoints;
             if (_previous is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
             {
                 Record(diagnosis, time.Now());

@@ -42,20 +42,23 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, E
     public ClusterHistory StartCluster(ClusterConfiguration cluster)
     {
         var history = _clusters.GetOrAdd(cluster.Name, CreateHistory);
-        history.Start(cluster.Probe);
+        history.Start(cluster);
         return history;
     }
 
     /// <summary>
     /// Discards all clusters except the given ones and closes their incidents. Call this after all clusters of a configuration have been
-    /// started. The history from the journal is restored only for the clusters of the first configuration.
+    /// started. The history from the journal is restored only for the clusters of the first configuration. Incidents of other
+    /// exporters that share the journal stay open.
     /// </summary>
     public void RetainClusters(IReadOnlyCollection<string> clusters)
     {
-        foreach (var orphaned in _restored?.Incidents.Where(i => i.Ended is null && !clusters.Contains(i.Cluster)) ?? [])
+        foreach (var line in _restored?.IncidentLines.Where(journal!.Writer.Owns) ?? [])
         {
-            var end = _restored!.LastSeen!.Value;
-            Write(new JournalLine { At = Now, Incident = orphaned with { Ended = end, EndedBy = ClusterRemovedReason } });
+            if (line.Incident is { Ended: null } open && !clusters.Contains(open.Cluster))
+            {
+                Write(new JournalLine { At = Now, Incident = open with { Ended = line.At, EndedBy = ClusterRemovedReason } });
+            }
         }
 
         _restored = null;
@@ -98,7 +101,7 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, E
     private ClusterHistory CreateHistory(string name)
     {
         var history = new ClusterHistory(name, time, Write, exporterFindings);
-        if (_restored is { LastSeen: { } lastSeen } restored)
+        if (_restored is { } restored && restored.GetLastSeen(name, journal!.Writer) is { } lastSeen)
         {
             history.Restore(
                 [.. restored.Events.Where(e => e.Cluster == name)], [.. restored.Incidents.Where(i => i.Cluster == name)], lastSeen,

@@ -12,7 +12,7 @@ internal sealed partial class Journal : IAsyncDisposable
 {
     private const int MaxBufferedLines = 10_000;
 
-    /// <summary>The maximum number of bytes between checkpoints, which is also the maximum size of a checkpoint.</summary>
+    /// <summary>The maximum size of a checkpoint. Checkpoints start at most three times this size apart.</summary>
     private const long MaxCheckpointBytes = 1 << 20;
 
     /// <summary>The number of bytes read at startup. It is enough to include a full checkpoint, wherever the file was rotated.</summary>
@@ -43,6 +43,9 @@ internal sealed partial class Journal : IAsyncDisposable
         _writerTask = WriteAsync();
     }
 
+    /// <summary>The identity under which this exporter writes.</summary>
+    public required JournalWriter Writer { get; init; }
+
     /// <summary>The number of lines not yet written. It can briefly be nonzero in normal operation.</summary>
     public int PendingLines => _unwrittenCount + _lines.Reader.Count;
 
@@ -51,7 +54,7 @@ internal sealed partial class Journal : IAsyncDisposable
 
     /// <summary>Returns the journal, or the error that prevents opening it. Both are null if no journal is configured.</summary>
     public static (Journal? Journal, string? Error) Open(
-        JournalConfiguration configuration, InternalErrorReporter errors, TimeProvider time, ILogger logger)
+        JournalConfiguration configuration, JournalWriter writer, InternalErrorReporter errors, TimeProvider time, ILogger logger)
     {
         if (configuration.File is not { } path)
         {
@@ -60,15 +63,17 @@ internal sealed partial class Journal : IAsyncDisposable
 
         try
         {
-            var restored = JournalContent.Parse(RotatingFile.ReadLines(path, StartupReadBytes));
-            var checkpointer = new JournalCheckpointer(restored.Incidents, Math.Min(MaxCheckpointBytes, configuration.MaxSize / 8));
-            return (new Journal(new RotatingFile(path, configuration.MaxSize), checkpointer, errors, time, logger) { _restored = restored },
-                null);
+            var restored = Read();
+            var checkpointer = new JournalCheckpointer(writer, restored, Read, Math.Min(MaxCheckpointBytes, configuration.MaxSize / 8));
+            var file = new RotatingFile(path, configuration.MaxSize);
+            return (new Journal(file, checkpointer, errors, time, logger) { Writer = writer, _restored = restored }, null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             return (null, FormatError(path, e));
         }
+
+        JournalContent Read() => JournalContent.Parse(RotatingFile.ReadLines(path, StartupReadBytes));
     }
 
     /// <summary>Returns the error that <see cref="Open"/> would report, or null if there is none. Nothing is written.</summary>
@@ -127,20 +132,11 @@ internal sealed partial class Journal : IAsyncDisposable
         {
             try
             {
-                foreach (var bytes in _checkpointer.Serialize(line))
-                {
-                    _unwritten.Enqueue(bytes);
-                }
-
+                _checkpointer.Serialize(line, _unwritten);
                 _unwrittenCount = _unwritten.Count;
                 while (_unwritten.TryPeek(out var next))
                 {
-                    if (_file.Append(next))
-                    {
-                        // logrotate may have compressed the old file, so its checkpoint cannot be read at startup.
-                        _checkpointer.ForceCheckpoint();
-                    }
-
+                    _checkpointer.OnAppended(_file.Append(next));
                     _unwritten.Dequeue();
                 }
 

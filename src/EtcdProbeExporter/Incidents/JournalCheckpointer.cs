@@ -5,42 +5,53 @@ namespace EtcdProbeExporter.Incidents;
 /// This is necessary because only the end is read at startup, and each rotation discards the previously rotated file. This class is not
 /// thread-safe.
 /// </summary>
-/// <param name="maxBytes">The number of bytes between checkpoints, which is also the maximum size of a checkpoint.</param>
-internal sealed class JournalCheckpointer(IReadOnlyList<Incident> restored, long maxBytes)
+/// <remarks>
+/// Exporters that share the file also repeat each other's incidents, because their writes displace those of an idle or stopped exporter.
+/// The position in the file determines when a checkpoint is due, so they need no coordination.
+/// </remarks>
+/// <param name="readJournal">Reads the end of the journal.</param>
+/// <param name="maxBytes">The maximum size of a checkpoint. One is due at each multiple of twice this size.</param>
+internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent restored, Func<JournalContent> readJournal, long maxBytes)
 {
-    private readonly Dictionary<string, List<Incident>> _clusters =
-        restored.GroupBy(i => i.Cluster).ToDictionary(g => g.Key, g => g.TakeLast(ClusterHistory.MaxIncidents).ToList());
+    private readonly Dictionary<string, List<Incident>> _clusters = restored.IncidentLines.Where(writer.Owns).Select(line => line.Incident!)
+        .GroupBy(i => i.Cluster).ToDictionary(g => g.Key, g => g.TakeLast(ClusterHistory.MaxIncidents).ToList());
 
-    // Null forces a checkpoint with the first line, because a process in a crash loop may never write enough to reach one.
-    private long? _bytesSinceCheckpoint;
+    private bool _isShared = !restored.IncidentLines.All(writer.Owns);
+    private bool _isDue = true; // A process in a crash loop may never write enough to reach a checkpoint.
+    private long? _fileLength; // After this exporter's latest write.
 
-    /// <summary>Forces a checkpoint before the next line. Called when the journal file is new.</summary>
-    public void ForceCheckpoint() => _bytesSinceCheckpoint = null;
+    /// <summary>Records a write, given the length of the file before and after it.</summary>
+    public void OnAppended((long Before, long After) length)
+    {
+        // logrotate may have compressed the old file, so a new file needs its own checkpoint.
+        var isNewFile = length.Before == 0 || length.Before < _fileLength;
+        _isDue |= isNewFile || length.Before / (2 * maxBytes) != length.After / (2 * maxBytes);
+        _isShared |= length.Before > 0 && _fileLength is { } expected && length.Before != expected;
+        _fileLength = length.After;
+    }
 
-    /// <summary>
-    /// Returns the serialized line, preceded by a checkpoint if one is due. The checkpoint stays due until it has been fully enumerated.
-    /// </summary>
-    public IEnumerable<byte[]> Serialize(JournalLine line)
+    /// <summary>Adds the serialized line to the queue, preceded by a checkpoint if one is due.</summary>
+    /// <exception cref="IOException">The journal could not be read. The line was added, and the checkpoint stays due.</exception>
+    public void Serialize(JournalLine line, Queue<byte[]> output)
     {
         if (line.Incident is { } incident)
         {
             Track(incident);
         }
 
-        if (_bytesSinceCheckpoint is null || _bytesSinceCheckpoint >= maxBytes)
+        try
         {
-            foreach (var checkpointLine in CreateCheckpoint(line.At))
+            if (_isDue)
             {
-                yield return checkpointLine;
+                WriteCheckpoint(line.At, output);
+                _isDue = false;
             }
-
-            _bytesSinceCheckpoint = 0;
         }
-
-        var written = line.Incident is { Ended: null } open ? line with { Incident = open with { Timeline = [] } } : line;
-        var bytes = written.ToBytes();
-        _bytesSinceCheckpoint += bytes.Length;
-        yield return bytes;
+        finally
+        {
+            var stored = line.Incident is { Ended: null } open ? open with { Timeline = [] } : line.Incident;
+            output.Enqueue((line with { Incident = stored, Writer = writer.Id }).ToBytes());
+        }
     }
 
     private void Track(Incident incident)
@@ -61,20 +72,25 @@ internal sealed class JournalCheckpointer(IReadOnlyList<Incident> restored, long
     /// <summary>
     /// Serializes the latest incident of each cluster, then the second latest, and so on until the size limit is reached.
     /// </summary>
-    private IEnumerable<byte[]> CreateCheckpoint(DateTimeOffset now)
+    private void WriteCheckpoint(DateTimeOffset now, Queue<byte[]> output)
     {
+        var own = _clusters.Values.SelectMany(c => c).Select(i => new JournalLine { At = now, Incident = i, Writer = writer.Id });
+        var others = _isShared ? readJournal().IncidentLines.Where(line => !writer.Owns(line)) : [];
+        var ranked = own.UnionBy(others, line => line.Incident!.Id).GroupBy(line => line.Incident!.Cluster)
+            .SelectMany(c => c.OrderBy(line => line.Incident!.Ended is not null).ThenByDescending(line => line.Incident!.Began)
+                .Take(ClusterHistory.MaxIncidents).Index())
+            .OrderBy(entry => entry.Index);
         var remainingBytes = maxBytes;
-        foreach (var (incident, _) in _clusters.Values
-            .SelectMany(c => c.AsEnumerable().Reverse().Select((i, rank) => (i, rank))).OrderBy(i => i.rank).ToList())
+        foreach (var (_, line) in ranked)
         {
-            var bytes = new JournalLine { At = now, Incident = incident }.ToBytes();
+            var bytes = line.ToBytes();
             remainingBytes -= bytes.Length;
             if (remainingBytes < 0)
             {
-                yield break;
+                return;
             }
 
-            yield return bytes;
+            output.Enqueue(bytes);
         }
     }
 }

@@ -1,45 +1,71 @@
 namespace EtcdProbeExporter.Incidents;
 
-/// <summary>The events and incidents read from a journal.</summary>
+/// <summary>The events and incidents read from a journal, which one or more exporters wrote.</summary>
 /// <param name="Events">The events in the order in which they occurred.</param>
-/// <param name="Incidents">The incidents in the order in which they began, with their timelines.</param>
+/// <param name="IncidentLines">
+/// One line for each incident, in the order in which they began. It has the full timeline, and is dated when its writer was last seen.
+/// </param>
 /// <param name="LastSeen">When the last line was written, or null if the journal is empty.</param>
-internal sealed record JournalContent(IReadOnlyList<TimelineEvent> Events, IReadOnlyList<Incident> Incidents, DateTimeOffset? LastSeen)
+internal sealed record JournalContent(
+    IReadOnlyList<TimelineEvent> Events, IReadOnlyList<JournalLine> IncidentLines, DateTimeOffset? LastSeen)
 {
     /// <summary>Events up to this long before the first failed request also belong to the incident.</summary>
     private static readonly TimeSpan EventLeadTime = TimeSpan.FromSeconds(5);
 
+    /// <summary>The incidents in the order in which they began, with their timelines.</summary>
+    public IReadOnlyList<Incident> Incidents => [.. IncidentLines.Select(line => line.Incident!)];
+
+    /// <summary>The time of each writer's last line. Lines without a writer have an empty key.</summary>
+    private Dictionary<string, DateTimeOffset> LastSeenByWriter { get; init; } = [];
+
+    /// <summary>The writer of each cluster's last event.</summary>
+    private Dictionary<string, string> WriterByCluster { get; init; } = [];
+
     public static JournalContent Parse(IEnumerable<string> lines)
     {
         var events = new List<TimelineEvent>();
-        var incidents = new Dictionary<string, (Incident Incident, DateTimeOffset At)>(StringComparer.Ordinal);
+        var incidents = new Dictionary<string, JournalLine>(StringComparer.Ordinal);
+        var lastSeenByWriter = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
+        var writerByCluster = new Dictionary<string, string>(StringComparer.Ordinal);
         DateTimeOffset? lastSeen = null;
-        foreach (var line in lines)
+        foreach (var line in lines.Select(JournalLine.Parse).OfType<JournalLine>())
         {
-            if (JournalLine.Parse(line) is not { } parsed)
-            {
-                continue;
-            }
-
-            lastSeen = parsed.At;
-            if (parsed.Event is { } timelineEvent)
+            lastSeen = lastSeenByWriter[line.Writer ?? ""] = line.At;
+            if (line.Event is { } timelineEvent)
             {
                 events.Add(timelineEvent);
+                writerByCluster[timelineEvent.Cluster ?? ""] = line.Writer ?? "";
             }
 
             // If two exporters write to the same journal, one of them may not have seen the incident end.
-            if (parsed.Incident is { Faults.Count: > 0 } incident && incidents.GetValueOrDefault(incident.Id).Incident is var known
+            if (line.Incident is { Faults.Count: > 0 } incident && incidents.GetValueOrDefault(incident.Id)?.Incident is var known
                 && !(known is { Ended: not null } && incident.Ended is null))
             {
                 incidents[incident.Id] =
-                    (incident.Timeline.Count > 0 ? incident : incident with { Timeline = known?.Timeline ?? [] }, parsed.At);
+                    incident.Timeline.Count > 0 ? line : line with { Incident = incident with { Timeline = known?.Timeline ?? [] } };
             }
         }
 
-        return new JournalContent(
-            events, [.. incidents.Values.Select(i => CompleteOpenIncident(i.Incident, i.At, events, lastSeen!.Value))
-                .OrderBy(i => i.Began)], lastSeen);
+        var completed =
+            from line in incidents.Values
+            let seenAt = lastSeenByWriter[line.Writer ?? ""]
+            orderby line.Incident!.Began
+            select line with { At = seenAt, Incident = CompleteOpenIncident(line.Incident!, line.At, events, seenAt) };
+        return new JournalContent(events, [.. completed], lastSeen)
+        {
+            LastSeenByWriter = lastSeenByWriter,
+            WriterByCluster = writerByCluster,
+        };
     }
+
+    /// <summary>
+    /// Returns when a cluster was last monitored, either by the given writer or by another one that recorded it. Returns null if the
+    /// journal has no line from any of them.
+    /// </summary>
+    public DateTimeOffset? GetLastSeen(string cluster, JournalWriter writer) =>
+        IncidentLines.Where(line => line.Incident!.Cluster == cluster).Select(line => line.Writer ?? "")
+            .Append(WriterByCluster.GetValueOrDefault(cluster, "")).Append(writer.Id)
+            .Max(id => LastSeenByWriter.TryGetValue(id, out var at) ? at : (DateTimeOffset?)null);
 
     /// <summary>
     /// Brings an open incident up to date with the time that has passed and the events that were written since its last line.

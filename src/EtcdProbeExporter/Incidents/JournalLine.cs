@@ -18,6 +18,10 @@ internal sealed record JournalLine
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Incident? Incident { get; init; }
 
+    /// <summary>The <see cref="JournalWriter.Id"/> of the exporter that recorded the line. Earlier releases omit and ignore it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Writer { get; init; }
+
     /// <summary>Serializes the line as UTF-8, including the trailing newline.</summary>
     public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Stored.JournalLine), (byte)'\n'];
 

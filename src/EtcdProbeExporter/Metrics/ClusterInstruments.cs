@@ -22,6 +22,7 @@ internal sealed class ClusterInstruments : IDisposable
     private ClusterSnapshot? _appliedSnapshot; // The source of the current gauge values, or null if there are none.
     private Action<FeatureSeries>? _pendingFeatureUpdate;
     private List<Action>? _deferredUpdates = []; // Null once this instance is active or disposed.
+    private volatile bool _isStateExpired;
 
     /// <param name="isStandby">True to defer all updates and leave the series to their current owner until <see cref="Activate"/>.</param>
     public ClusterInstruments(MetricsCollector metrics, ClusterConfiguration cluster, bool isStandby = false)
@@ -34,6 +35,9 @@ internal sealed class ClusterInstruments : IDisposable
             Activate();
         }
     }
+
+    /// <summary>Whether scrapes must omit the gauges of the latest state, regardless of its age. Setting it never blocks.</summary>
+    public bool IsStateExpired { get => _isStateExpired; set => _isStateExpired = value; }
 
     /// <summary>Replaces the series of the previous owner and applies the deferred updates. No scrape runs in between.</summary>
     public void Activate() => _metrics.Registry.Updates.Post(() =>
@@ -107,7 +111,7 @@ internal sealed class ClusterInstruments : IDisposable
             ApplyState(state);
         }
 
-        if (_appliedSnapshot is { IsExpired: true })
+        if (_appliedSnapshot is { } snapshot && (_isStateExpired || snapshot.IsExpired))
         {
             ExpireGauges();
         }

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -44,6 +45,8 @@ internal sealed class HashProbe(
     private int _reservedEpoch;
     private long _lastScanEndedAt; // A timestamp.
 
+    private IEnumerable<EndpointAddress> Addresses => prober.Endpoints.Select(e => e.Address);
+
     private bool IsPeriodic => cluster.Probe.HashCheckInterval > TimeSpan.Zero;
 
     private bool IsAlarmActive => int.IsOddInteger(_alarmEpoch);
@@ -53,13 +56,13 @@ internal sealed class HashProbe(
 
     /// <summary>
     /// Keeps the scans of two probes from overlapping while both run during a reload. An active alarm and its comparison are carried over
-    /// if the compared endpoints are still probed. Call this before any comparison.
+    /// if the compared endpoints are still probed at the same addresses. Call this before any comparison.
     /// </summary>
     public void ContinueFrom(HashProbe previous)
     {
         _scanLock = previous._scanLock;
         if (previous._latest is { } latest && latest.AlarmEpoch == previous._alarmEpoch && int.IsOddInteger(latest.AlarmEpoch)
-            && latest.Hashes.All(hash => prober.Endpoints.Any(e => e.Address.Label == hash.Endpoint)))
+            && latest.Hashes.All(hash => Addresses.Any(a => a.Label == hash.Endpoint && previous.Addresses.Any(a.IsSameEndpoint))))
         {
             _latest = latest;
             _alarmEpoch = latest.AlarmEpoch;

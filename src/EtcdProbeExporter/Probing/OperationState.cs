@@ -21,10 +21,12 @@ internal sealed class OperationState(
     /// <summary>The number of recent ticks that are kept for health evaluation.</summary>
     public const int MaxRecentTicks = 10;
 
+    private const long NotInFlight = -1;
+
     private readonly Lock _lock = new();
     private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
     private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
-    private Instant? _inFlightSince;
+    private long _inFlightSinceTicks = NotInFlight;
     private ProbeResult? _last;
     private FailureReason? _lastFailure; // Outlives _last, so that an expired failure is not logged again when it recurs.
     private Instant? _confirmedAt; // When _last was recorded, confirmed or deliberately dropped. Null before the first tick.
@@ -70,6 +72,8 @@ internal sealed class OperationState(
             }
         }
     }
+
+    private Instant? InFlightSince => Volatile.Read(ref _inFlightSinceTicks) is not NotInFlight and var ticks ? new Instant(ticks) : null;
 
     /// <summary>Records the start of an attempt.</summary>
     /// <param name="startedAt">When the attempt started. Its in-flight age is measured from this time.</param>
@@ -181,14 +185,10 @@ internal sealed class OperationState(
         publish(new ProbeEvent.Skipped(operation, reason));
     }
 
-    /// <summary>Returns the age of the in-flight attempt, or zero if there is none.</summary>
-    public TimeSpan GetInFlightDuration()
-    {
-        lock (_lock)
-        {
-            return _inFlightSince is { } since ? (time.Now() - since).AtLeast(TimeSpan.Zero) : TimeSpan.Zero;
-        }
-    }
+    /// <summary>
+    /// Returns the age of the in-flight attempt, or zero if there is none. It takes no lock, so that a stuck probe cannot block a scrape.
+    /// </summary>
+    public TimeSpan GetInFlightDuration() => InFlightSince is { } since ? (time.Now() - since).AtLeast(TimeSpan.Zero) : TimeSpan.Zero;
 
     /// <summary>Returns a copy of the recent results, oldest first.</summary>
     public ProbeResult[] GetRecentResults()
@@ -222,7 +222,7 @@ internal sealed class OperationState(
         lock (_lock)
         {
             DropExpired();
-            SetInFlightSince(keepInFlight ? _inFlightSince : null);
+            SetInFlightSince(keepInFlight ? InFlightSince : null);
             var changed = _lastFailure != result.Failure;
             _last = result;
             _lastFailure = result.Failure;
@@ -250,7 +250,7 @@ internal sealed class OperationState(
     {
         lock (_lock)
         {
-            SetInFlightSince(keepInFlight ? _inFlightSince : null);
+            SetInFlightSince(keepInFlight ? InFlightSince : null);
             if (_confirmedAt is { } confirmedAt && expiry.HasExpiredDespitePauses(confirmedAt, startedAt))
             {
                 MarkOverdue();
@@ -261,16 +261,16 @@ internal sealed class OperationState(
 
     private void SetInFlightSince(Instant? startedAt)
     {
-        if (_inFlightSince is null && startedAt is not null)
+        if (InFlightSince is null && startedAt is not null)
         {
             pauses.OnProbeStarted();
         }
-        else if (_inFlightSince is not null && startedAt is null)
+        else if (InFlightSince is not null && startedAt is null)
         {
             pauses.OnProbeEnded();
         }
 
-        _inFlightSince = startedAt;
+        Volatile.Write(ref _inFlightSinceTicks, startedAt?.Ticks ?? NotInFlight);
     }
 
     /// <summary>Records that an attempt was deliberately not made.</summary>

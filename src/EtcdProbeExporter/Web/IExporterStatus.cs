@@ -19,6 +19,9 @@ internal interface IExporterStatus
     /// <summary>Whether every cluster has been evaluated at least once.</summary>
     bool IsReady { get; }
 
+    /// <summary>The reason that the process needs a restart, in one line, or null if it needs none. Reading it never blocks.</summary>
+    string? LivenessError { get; }
+
     /// <summary>Returns the latest report of each cluster, in configuration order.</summary>
     IReadOnlyList<ClusterReport> GetClusterReports();
 

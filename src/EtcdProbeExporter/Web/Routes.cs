@@ -54,7 +54,9 @@ internal sealed class Routes(
         MapRead("/api/v1/health", historyEndpoints.HandleHealthAsync);
         MapRead("/sd/etcd", HandleTargetsAsync);
         MapRead("/runbooks/{name?}", new RunbookEndpoints(exporter, GetScrapeAddress).HandleAsync);
-        MapRead("/-/healthy", context => HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "the exporter is running\n"));
+        MapRead("/-/healthy", context => exporter.LivenessError is { } error
+            ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status503ServiceUnavailable, $"the exporter is stalled: {error}\n")
+            : HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "the exporter is running\n"));
         MapRead("/-/ready", context => exporter.IsReady
             ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "ready: every cluster has been probed\n")
             : HttpResponseExtensions.SendAsync(

@@ -86,6 +86,20 @@ public sealed class DisruptionGateTests
         sequence.Run(down, 1)[0].FirstStep!.Text.Should().StartWith("Start member m1");
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void Disk_stall_is_remembered_across_a_reload_only_at_the_same_address(int moved, bool isRemembered)
+    {
+        var recorder = new HistoryRecorder();
+        recorder.RecordResampled(CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), 10);
+
+        recorder.History.Start(HistoryRecorder.MoveEndpoints(moved));
+        recorder.Record(DiagnosisSequence.At(CreateCluster(Member.Down, Member.Healthy, Member.Healthy), 120));
+
+        (recorder.LatestReport!.Diagnosis.FirstStep!.Cause == EndpointCauses.DownAfterDiskStall).Should().Be(isRemembered);
+    }
+
     [Fact]
     public void Disk_stall_is_remembered_if_the_member_is_stopped_before_the_gate_approves()
     {

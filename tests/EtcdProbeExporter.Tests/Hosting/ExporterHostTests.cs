@@ -109,6 +109,23 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
         IsDiscovered(await ScrapeUntilAsync(scrape => !ProbesLeases(scrape)), _peer).Should().BeFalse();
     }
 
+    [Theory]
+    [InlineData("seed", true)]
+    [InlineData("seed", false)]
+    [InlineData("renamed", false)]
+    public async Task Reload_keeps_discovered_members_only_if_the_named_seed_keeps_its_address(string name, bool moves)
+    {
+        await using var other = await FakeEtcdMember.StartAsync(3);
+        Configure(_seed, lease: true, name: "seed");
+        Start(TextWriter.Null);
+        await ScrapeUntilAsync(scrape => IsDiscovered(scrape, _peer));
+
+        Configure(moves ? other : _seed, lease: false, name: name);
+        await ReloadAsync();
+
+        IsDiscovered(await ScrapeUntilAsync(scrape => !ProbesLeases(scrape)), _peer).Should().Be(!moves);
+    }
+
     /// <summary>Of three shards, shard 0 owns the name "b", shard 2 owns "a", and shard 1 owns neither.</summary>
     [Fact]
     public async Task Shard_without_clusters_is_ready_and_names_the_owner_of_a_cluster()
@@ -195,9 +212,10 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
     private static bool ProbesLeases(ExpositionText scrape) =>
         scrape.Samples("etcd_probe_attempts_total").Any(sample => sample.Has(("operation", "lease")));
 
-    private void Configure(FakeEtcdMember seed, bool lease, int timeoutSeconds = 2, bool discover = true) => _configuration = $$"""
+    private void Configure(
+        FakeEtcdMember seed, bool lease, int timeoutSeconds = 2, bool discover = true, string? name = null) => _configuration = $$"""
         clusters:
-          - endpoints: [{{seed.Address.Label}}]
+          - endpoints: [{{(name is null ? seed.Address.Label : $"{{ name: {name}, url: '{seed.Address}' }}")}}]
             discover: {{(discover ? "true" : "false")}}
             probe: { interval: 500ms, timeout: {{timeoutSeconds}}s, watch: false, lease: {{(lease ? "true" : "false")}} }
         """;

@@ -26,8 +26,15 @@ internal sealed class HistoryRecorder
             History.Restore(restored.Events, restored.Incidents, restored.LastSeen!.Value);
         }
 
-        History.Start(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
+        History.Start(Configuration);
     }
+
+    public static ClusterConfiguration Configuration => new()
+    {
+        Name = "prod",
+        Endpoints = [.. TestClusters.Healthy().Probes.Endpoints.Select(e => e.Address)],
+        Probe = new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) },
+    };
 
     public ClusterHistory History { get; }
 
@@ -80,6 +87,16 @@ internal sealed class HistoryRecorder
             Failure = failure,
             Detail = "",
         }));
+
+    /// <summary>Returns a configuration in which the first endpoints have another address under the same label.</summary>
+    public static ClusterConfiguration MoveEndpoints(int count) => Configuration with
+    {
+        Endpoints =
+        [
+            .. Configuration.Endpoints.Select(
+                (e, i) => i < count ? new EndpointAddress("http", $"other{i}", 2379) { Name = e.Label } : e),
+        ],
+    };
 
     /// <summary>Creates a three-member cluster in which the members with the given numbers refuse connections.</summary>
     public static ClusterState CreateCluster(ulong leader, params int[] down)

@@ -57,6 +57,19 @@ public sealed class HistoryStoreTests : IDisposable
         (incident.Cluster, incident.EndedBy).Should().Be(("a", "the cluster was removed from the configuration or moved to another shard"));
     }
 
+    [Theory]
+    [InlineData(1, null)]
+    [InlineData(3, "the cluster's endpoints were replaced in the configuration")]
+    public void Reload_closes_the_incident_only_if_every_name_gets_another_address(int moved, string? endedBy)
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.HungLeader(), 5);
+
+        recorder.History.Start(HistoryRecorder.MoveEndpoints(moved));
+
+        recorder.LatestIncident.EndedBy.Should().Be(endedBy);
+    }
+
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     /// <summary>Simulates one run of the exporter, from startup to shutdown.</summary>
@@ -80,6 +93,7 @@ public sealed class HistoryStoreTests : IDisposable
     {
         var (journal, error) = Journal.Open(
             new JournalConfiguration { File = Path.Combine(_directory, "journal") },
+            new JournalWriter(10379, new ShardConfiguration()),
             new InternalErrorReporter(_time, NullLogger.Instance),
             TimeProvider.System,
             NullLogger.Instance);
@@ -97,5 +111,6 @@ public sealed class HistoryStoreTests : IDisposable
         }
     }
 
-    private static ClusterConfiguration CreateConfiguration(string name) => new() { Name = name, Endpoints = [] };
+    private static ClusterConfiguration CreateConfiguration(string name) =>
+        HistoryRecorder.Configuration with { Name = name, Probe = new() };
 }

@@ -283,7 +283,7 @@ public sealed class IncidentTests
         recorder.Record(down, 3);
         if (byReload)
         {
-            recorder.History.Start(new());
+            recorder.History.Start(HistoryRecorder.Configuration with { Probe = new() });
         }
 
         recorder.Record(TestClusters.CreateState([.. down.Probes.Endpoints.Skip(1)]), 2);

@@ -17,18 +17,23 @@ public sealed class JournalTests : IDisposable
 
     /// <summary>The fixtures are in format 1, as written by these revisions. Every later release must read them completely.</summary>
     [Theory]
-    [InlineData("f7983b2", 5)]
-    [InlineData("2085fcd", 5)]
-    public void Journal_from_an_earlier_release_round_trips_unchanged(string revision, int events)
+    [InlineData("f7983b2", true)]
+    [InlineData("2085fcd", false)]
+    [InlineData("6c38578", true)]
+    [InlineData("766ca31f", true)]
+    public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded)
     {
-        var lines = System.IO.File.ReadAllLines(
-            Path.Combine(Repository.Root, $"tests/EtcdProbeExporter.Tests/Incidents/Fixtures/journal-{revision}.jsonl"));
+        System.IO.File.Copy(
+            Path.Combine(Repository.Root, $"tests/EtcdProbeExporter.Tests/Incidents/Fixtures/journal-{revision}.jsonl"), JournalPath);
+        var lines = System.IO.File.ReadAllLines(JournalPath);
+
+        await using var journal = Open(JournalPath).Journal!;
 
         lines.Select(line => Encoding.UTF8.GetString(JournalLine.Parse(line)!.ToBytes()).TrimEnd('\n')).Should().Equal(lines);
-        var content = JournalContent.Parse(lines);
-        content.Events.Should().HaveCount(events);
+        var content = journal.TakeRestoredContent()!;
+        content.Events.Should().HaveCount(5);
         var incident = content.Incidents.Should().ContainSingle().Subject;
-        incident.Ended.HasValue.Should().Be(revision == "f7983b2", "the other fixture's exporter was stopped during the incident");
+        incident.Ended.HasValue.Should().Be(hasEnded);
         incident.Sentence.Should().NotBeEmpty();
     }
 
@@ -146,6 +151,33 @@ public sealed class JournalTests : IDisposable
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
 
         JournalContent.Parse(RotatingFile.ReadLines(JournalPath)).Events.Select(e => e.Text).Distinct().Should().HaveCount(4000);
+    }
+
+    [Fact]
+    public async Task Writers_that_find_the_file_full_at_the_same_time_rotate_it_once()
+    {
+        const int Writers = 4;
+        var line = CreateLine("event").ToBytes();
+        byte[] full = [.. Enumerable.Repeat(line, 10).SelectMany(bytes => bytes)];
+        var lineCounts = new List<int>();
+        System.IO.File.WriteAllBytes(JournalPath, full);
+        using var barrier = new Barrier(Writers, _ =>
+        {
+            lineCounts.Add(RotatingFile.ReadLines(JournalPath).Count(text => text != ""));
+            System.IO.File.WriteAllBytes(JournalPath, full);
+        });
+
+        await Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => BlockingCall.Start(() =>
+        {
+            var file = new RotatingFile(JournalPath, 2 * full.Length);
+            for (var round = 0; round < 300; round++)
+            {
+                file.Append(line);
+                barrier.SignalAndWait(TimeSpan.FromSeconds(30)).Should().BeTrue();
+            }
+        })));
+
+        lineCounts.Should().OnlyContain(count => count == 10 + Writers);
     }
 
     [Fact]
@@ -323,6 +355,7 @@ public sealed class JournalTests : IDisposable
 
     private static (Journal? Journal, string? Error) Open(string file, long size = 64 << 20) => Journal.Open(
         new JournalConfiguration { File = file, MaxSize = size },
+        new JournalWriter(10379, new ShardConfiguration()),
         new InternalErrorReporter(TimeProvider.System, NullLogger.Instance),
         TimeProvider.System,
         NullLogger.Instance);

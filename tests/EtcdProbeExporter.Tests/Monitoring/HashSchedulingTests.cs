@@ -121,6 +121,19 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Reload_that_gives_the_names_other_addresses_discards_the_result()
+    {
+        var probe = CreateProbe(TimeSpan.Zero);
+        await EvaluateAsync(probe, EndpointState.Corrupt);
+        var successor = CreateProbe(
+            TimeSpan.Zero, [.. _members.Select((member, i) => _members[(i + 1) % 3].Address with { Name = member.Address.Label })]);
+
+        successor.ContinueFrom(probe);
+
+        successor.Update(CreateState(EndpointState.Corrupt)).Should().BeNull();
+    }
+
+    [Fact]
     public async Task Reload_before_the_comparison_completes_repeats_it()
     {
         var probe = CreateProbe(TimeSpan.Zero);
@@ -198,12 +211,12 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
         }
     }
 
-    private HashProbe CreateProbe(TimeSpan interval)
+    private HashProbe CreateProbe(TimeSpan interval, IReadOnlyList<EndpointAddress>? endpoints = null)
     {
         var cluster = new ClusterConfiguration
         {
             Name = "c",
-            Endpoints = [.. _members.Select(member => member.Address)],
+            Endpoints = endpoints ?? [.. _members.Select(member => member.Address)],
             Probe = new ProbeConfiguration { HashCheckInterval = interval },
         };
         var context = TestDependencies.CreateClusterContext(

@@ -21,6 +21,34 @@ public sealed class OperationStateTests
         _state = new OperationState(ProbeOperation.Put, _events.Add, expiry, _time, _pauses);
     }
 
+    [Fact]
+    public async Task In_flight_age_is_readable_while_a_probe_waits_for_stuck_timers()
+    {
+        using var isBlocked = new SemaphoreSlim(0);
+        using var release = new ManualResetEventSlim();
+        var pauses = new PauseDetector(_time)
+        {
+            OnHeartbeatDemandChanged = () =>
+            {
+                isBlocked.Release();
+                release.Wait();
+            },
+        };
+        var state = new OperationState(ProbeOperation.Put, _events.Add, new ResultExpiry(TimeSpan.Zero, _time, pauses), _time, pauses);
+        var probe = BlockingCall.Start(() => state.Begin(_time.Now()));
+        await isBlocked.WaitAsync();
+
+        try
+        {
+            (await BlockingCall.Start(state.GetInFlightDuration).WaitAsync(TimeSpan.FromSeconds(10))).Should().Be(TimeSpan.Zero);
+        }
+        finally
+        {
+            release.Set();
+            await probe;
+        }
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData(FailureReason.Timeout)]

@@ -34,6 +34,8 @@ internal sealed class FakeExporter : IExporterStatus
 
     public bool IsReady => true;
 
+    public string? LivenessError => null;
+
     public IReadOnlyList<ClusterReport> GetClusterReports() =>
         ExceptionToThrow is null ? [TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;
 

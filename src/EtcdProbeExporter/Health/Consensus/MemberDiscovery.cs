@@ -47,22 +47,21 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
 
     /// <summary>
     /// Returns the endpoints that were discovered under the previous configuration and remain valid under this one. If none of the
-    /// configured endpoints was probed before, the name may now refer to another cluster, so no endpoint is kept.
+    /// configured addresses was probed before, they may belong to another cluster, so no endpoint is kept.
     /// </summary>
     public IReadOnlyList<EndpointAddress> SelectRetained(IReadOnlyList<EndpointSnapshot> previous)
     {
-        if (!previous.Any(IsConfigured))
+        if (!cluster.SharesAddressWith(previous.Select(p => p.Address)))
         {
             return [];
         }
 
         return
         [
-            .. previous.Where(p => p.Source == EndpointSource.Discovered && !IsConfigured(p)).Select(p => p.Address)
-                .Where(address => address.IsTls == _usesTls && (_allowsLoopback || !address.IsLoopback)),
+            .. previous.Where(p => p.Source == EndpointSource.Discovered).Select(p => p.Address)
+                .Where(address => !cluster.Endpoints.Any(e => e.Authority == address.Authority || e.Label == address.Label))
+                .Where(address => IsAllowed(address) && (_allowsLoopback || !address.IsLoopback)),
         ];
-
-        bool IsConfigured(EndpointSnapshot endpoint) => cluster.Endpoints.Any(e => e.Label == endpoint.Address.Label);
     }
 
     private DiscoveryChanges GetChanges(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
@@ -122,11 +121,13 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         return addresses.FindAll(address => address.Socket is null) is { Count: > 0 } tcp ? tcp : addresses;
     }
 
-    // Only addresses with the configured scheme are used, so that a member list cannot make the exporter send a token in plaintext.
     private IEnumerable<EndpointAddress> GetAllowedAddresses(ClusterMember member) => member.ClientUrls
         .Where(url => _allowsLoopback || !EndpointAddress.IsLoopbackUrl(url))
         .Select(url => EndpointAddress.Parse(url, _usesTls).Address).OfType<EndpointAddress>()
-        .Where(address => address.IsTls == _usesTls && (address.Socket is null || _allowsSockets));
+        .Where(IsAllowed);
+
+    // Only addresses with the configured scheme are used, so that a member list cannot make the exporter send a token in plaintext.
+    private bool IsAllowed(EndpointAddress address) => address.IsTls == _usesTls && (address.Socket is null || _allowsSockets);
 }
 
 /// <summary>

@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Net.Sockets;
+
+namespace EtcdProbeExporter.Hosting;
+
+/// <summary>
+/// Sends the keep-alive messages that a systemd unit with <c>WatchdogSec=</c> requires (sd_notify(3), sd_watchdog_enabled(3)). This class
+/// is not thread-safe.
+/// </summary>
+/// <param name="getVariable">Reads an environment variable.</param>
+internal sealed partial class SystemdWatchdog(Func<string, string?> getVariable, ILogger logger)
+{
+    private readonly string? _socketPath = GetSocketPath(getVariable);
+    private bool _isFailing;
+
+    /// <summary>Sends one message without blocking, if systemd has enabled the watchdog for this process.</summary>
+    public void SendKeepAlive()
+    {
+        if (_socketPath is null)
+        {
+            return;
+        }
+
+        try
+        {
+#pragma warning disable RS0030 // This socket connects only to the local service manager.
+            using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified) { Blocking = false };
+#pragma warning restore RS0030
+            socket.SendTo("WATCHDOG=1"u8, new UnixDomainSocketEndPoint(_socketPath));
+            _isFailing = false;
+        }
+        catch (SocketException e)
+        {
+            if (!_isFailing)
+            {
+                Log.SendFailed(logger, e.Message);
+            }
+
+            _isFailing = true;
+        }
+    }
+
+    // A leading @ denotes the abstract namespace.
+    private static string? GetSocketPath(Func<string, string?> getVariable) =>
+        getVariable("WATCHDOG_USEC") is null
+        || (getVariable("WATCHDOG_PID") is { } pid && pid != Environment.ProcessId.ToString(CultureInfo.InvariantCulture)) ? null
+        : getVariable("NOTIFY_SOCKET") switch
+        {
+            ['@', .. var name] => $"\0{name}",
+            ['/', ..] path => path,
+            _ => null,
+        };
+
+    private static partial class Log
+    {
+        [LoggerMessage(214, LogLevel.Warning, "failed to notify the systemd watchdog")]
+        public static partial void SendFailed(ILogger logger, string error);
+    }
+}
