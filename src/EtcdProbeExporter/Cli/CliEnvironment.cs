@@ -49,6 +49,16 @@ internal sealed record CliEnvironment(
         GetVariable("LISTEN_PID") == Environment.ProcessId.ToString()
         && int.TryParse(GetVariable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
 
+    /// <summary>The socket on which systemd expects keep-alive messages from this process, or null if it expects none.</summary>
+    public string? SystemdWatchdogSocket =>
+        GetVariable("WATCHDOG_USEC") is null || (GetVariable("WATCHDOG_PID") is { } pid && pid != Environment.ProcessId.ToString()) ? null
+        : GetVariable("NOTIFY_SOCKET") switch
+        {
+            ['@', .. var name] => $"\0{name}", // The abstract namespace.
+            ['/', ..] path => path,
+            _ => null,
+        };
+
     /// <summary>The value of RLIMIT_NOFILE, or null if it is unknown.</summary>
     public double? OpenFileLimit { get; init; }
 

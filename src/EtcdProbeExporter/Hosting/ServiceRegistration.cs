@@ -80,7 +80,7 @@ internal static class ServiceRegistration
         var logger = provider.CreateLogger(LogCategories.Hosting);
         return new LivenessMonitor(
             () => manager.Clusters,
-            new SystemdWatchdog(provider.GetRequiredService<CliEnvironment>().GetVariable, logger).SendKeepAlive,
+            new SystemdWatchdog(provider.GetRequiredService<CliEnvironment>().SystemdWatchdogSocket, logger).SendKeepAlive,
             provider.GetRequiredService<PauseDetector>(),
             provider.GetRequiredService<InternalErrorReporter>(),
             logger);

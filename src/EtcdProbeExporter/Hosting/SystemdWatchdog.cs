@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.Sockets;
 
 namespace EtcdProbeExporter.Hosting;
@@ -7,16 +6,15 @@ namespace EtcdProbeExporter.Hosting;
 /// Sends the keep-alive messages that a systemd unit with <c>WatchdogSec=</c> requires (sd_notify(3), sd_watchdog_enabled(3)). This class
 /// is not thread-safe.
 /// </summary>
-/// <param name="getVariable">Reads an environment variable.</param>
-internal sealed partial class SystemdWatchdog(Func<string, string?> getVariable, ILogger logger)
+/// <param name="socketPath">The notification socket, or null if the watchdog is disabled.</param>
+internal sealed partial class SystemdWatchdog(string? socketPath, ILogger logger)
 {
-    private readonly string? _socketPath = GetSocketPath(getVariable);
     private bool _isFailing;
 
     /// <summary>Sends one message without blocking, if systemd has enabled the watchdog for this process.</summary>
     public void SendKeepAlive()
     {
-        if (_socketPath is null)
+        if (socketPath is null)
         {
             return;
         }
@@ -26,7 +24,7 @@ internal sealed partial class SystemdWatchdog(Func<string, string?> getVariable,
 #pragma warning disable RS0030 // This socket connects only to the local service manager.
             using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified) { Blocking = false };
 #pragma warning restore RS0030
-            socket.SendTo("WATCHDOG=1"u8, new UnixDomainSocketEndPoint(_socketPath));
+            socket.SendTo("WATCHDOG=1"u8, new UnixDomainSocketEndPoint(socketPath));
             _isFailing = false;
         }
         catch (SocketException e)
@@ -39,17 +37,6 @@ internal sealed partial class SystemdWatchdog(Func<string, string?> getVariable,
             _isFailing = true;
         }
     }
-
-    // A leading @ denotes the abstract namespace.
-    private static string? GetSocketPath(Func<string, string?> getVariable) =>
-        getVariable("WATCHDOG_USEC") is null
-        || (getVariable("WATCHDOG_PID") is { } pid && pid != Environment.ProcessId.ToString(CultureInfo.InvariantCulture)) ? null
-        : getVariable("NOTIFY_SOCKET") switch
-        {
-            ['@', .. var name] => $"\0{name}",
-            ['/', ..] path => path,
-            _ => null,
-        };
 
     private static partial class Log
     {
