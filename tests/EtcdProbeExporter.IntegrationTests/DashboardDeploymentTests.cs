@@ -149,7 +149,7 @@ public sealed class DashboardDeploymentTests
     private static Task AssertSameAsSingleExporterAsync(params SimulatedExporter[] exporters)
     {
         // Some annotation queries have no job filter, so they get one here.
-        var annotations = Annotations.Select(query => (Panel: "annotation", Expression: query.Replace(
+        var annotations = Annotations.Select(query => (Panel: "annotation", Expression: Dashboards.UseRegexMatchers(query).Replace(
             "{etcd_cluster", "{job=~\"$job\",etcd_cluster", StringComparison.Ordinal)));
         return RunAsync(
             exporters.SelectMany(exporter => exporter.GetSeries(Job)).Concat(exporters[0].GetSeries(ReferenceJob)),
