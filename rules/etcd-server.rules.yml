@@ -5,14 +5,18 @@
 # p99 and the threshold share a bucket, the mean, which is exact, must exceed the threshold too.
 # A critical latency alert also needs a slow observation in the last 90s. That is longer than a minute, so a disk that stalls every minute
 # pages, and shorter than the "for" duration, so a single stall does not. A range without observations proves nothing, because the disk may hang.
+# If 90s hold fewer than two scrapes, the last two are used.
 groups:
   - name: etcd-server
     rules:
       - alert: EtcdWalFsyncSlow
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025, 0.025)
-              and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025,
+              0.025
+            )
         for: 10m
         keep_firing_for: 2m
         labels:
@@ -36,13 +40,18 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdWalFsyncSlow
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.5
-            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])) / 0.001)) < 0.5
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5, 0.5)
-              and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > 0.5
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
+              rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])
+            ) / 0.001)) < 0.5
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > 0.5,
+              0.5
+            )
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -66,12 +75,15 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdBackendCommitSlow
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025, 0.025)
-              and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
+                and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025,
+              0.025
+            )
         for: 10m
         keep_firing_for: 2m
         labels:
@@ -95,13 +107,18 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdBackendCommitSlow
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.25
-            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])) / 0.001)) < 0.25
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25, 0.25)
-              and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > 0.25
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
+              rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])
+            ) / 0.001)) < 0.25
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+                and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > 0.25,
+              0.25
+            )
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -125,7 +142,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       # Two cases without fsyncs are excluded. With --unsafe-no-fsync, the member keeps committing proposals. If the exporter reports that the
       # member receives no entries or is blocked on its log output, EtcdEndpointWriteStalled fires instead.
       - alert: EtcdDiskStalled
@@ -156,7 +173,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdProbeBucketsMissing
         expr: |-
           etcd_server_has_leader unless on (job, instance) etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}
@@ -181,7 +198,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
@@ -209,12 +226,15 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdPeerNetworkSlow
         expr: |-
           0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= 0.15
-            or clamp_max(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15, 0.15)
-              and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
+                and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15,
+              0.15
+            )
         for: 10m
         keep_firing_for: 2m
         labels:
@@ -238,7 +258,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdWatchersSlow
         expr: |-
           etcd_debugging_mvcc_slow_watcher_total > 0
@@ -266,7 +286,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
@@ -292,7 +312,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdDatabaseQuotaLow
         expr: |-
           last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
@@ -319,7 +339,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       # Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp
         expr: |-
@@ -347,7 +367,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdDatabaseFillingUp
         expr: |-
           (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes)
@@ -376,7 +396,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseGrowing
         expr: |-
@@ -408,7 +428,7 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
       - alert: EtcdDatabaseFragmented
         expr: |-
           (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes[5m]) > 0)
@@ -436,4 +456,4 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}

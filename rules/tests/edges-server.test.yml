@@ -180,9 +180,13 @@ tests:
         eval_time: 2m15s
         exp_samples:
           - { labels: '{instance="hangs"}', value: 1 }
-  - name: 'EtcdWalFsyncSlow (critical): fires although the 90s range holds a single scrape'
+  - name: 'EtcdWalFsyncSlow (critical): with one scrape a minute, fires for a slow disk and not for a single stall'
     interval: 1m
     input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="once",job="etcd",le="0.001"}', values: '0 40+50x8' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="once",job="etcd",le="0.512"}', values: '0 40+50x8' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="once",job="etcd",le="1.024"}', values: '0+50x9' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="once",job="etcd",le="+Inf"}', values: '0+50x9' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",job="etcd",le="0.512"}', values: '0x9' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",job="etcd",le="1.024"}', values: '0+50x9' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",job="etcd",le="+Inf"}', values: '0+50x9' }

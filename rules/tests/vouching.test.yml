@@ -498,3 +498,73 @@ tests:
         exp_samples:
           - { labels: '{alertname="EtcdWriteErrorBudgetBurn"}', value: 1 }
           - { labels: '{alertname="EtcdWriteLatencyBudgetBurn"}', value: 1 }
+  - name: 'An exporter whose samples stopped without staleness markers does not vouch'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",cluster_id="c1",job="any",instance="a"}', values: '1x11 stale' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="default",job="any",instance="a"}', values: '1x11 0x28' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="get",job="any",instance="a"}', values: '1x11 0x28' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",cluster_id="c1",job="any",instance="b"}', values: '1x10' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="put",job="any",instance="b"}', values: '1x10' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="default",operation="put",job="any",instance="b"}', values: '0+3x10' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="get",job="any",instance="b"}', values: '1x10' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="default",operation="get",job="any",instance="b"}', values: '0+3x10' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 3m15s
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 3m30s
+        exp_samples:
+          - { labels: '{alertname="EtcdClusterWritesFailing"}', value: 1 }
+          - { labels: '{alertname="EtcdClusterReadsFailing"}', value: 1 }
+  - name: 'An exporter whose samples stopped does not vouch for a stall'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",cluster_id="c1",job="any",instance="a"}', values: '1x40' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="get",job="any",instance="a"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="default",etcd_endpoint="etcd:2379",job="any",instance="a"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",member_id="1",member_name="m1",job="any",instance="a"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="default",etcd_endpoint="etcd:2379",state="write_stalled",job="any",instance="a"}', values: '0x11 1x28' }
+      - { series: 'etcd_probe_success{etcd_cluster="default",etcd_endpoint="etcd:2379",operation="put",job="any",instance="a"}', values: '1x11 0x28' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="default",etcd_endpoint="etcd:2379",operation="put",job="any",instance="a"}', values: '0+3x40' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",cluster_id="c1",job="any",instance="b"}', values: '1x12' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="get",job="any",instance="b"}', values: '1x12' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="default",etcd_endpoint="etcd:2379",job="any",instance="b"}', values: '1x12' }
+      - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",member_id="1",member_name="m1",job="any",instance="b"}', values: '1x12' }
+      - { series: 'etcd_probe_success{etcd_cluster="default",etcd_endpoint="etcd:2379",operation="put",job="any",instance="b"}', values: '1x12' }
+      - { series: 'etcd_probe_attempts_total{etcd_cluster="default",etcd_endpoint="etcd:2379",operation="put",job="any",instance="b"}', values: '0+3x12' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 3m45s
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="EtcdEndpointWriteStalled"}', value: 1 }
+  - name: 'One slow write among fast ones does not keep an exporter from vouching'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",cluster_id="c1",job="any",instance="a"}', values: '1x11 stale' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="default",job="any",instance="a"}', values: '1x11 0x28' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="get",job="any",instance="a"}', values: '1x11 0x28' }
+      - { series: 'etcd_probe_member_info{etcd_cluster="default",etcd_endpoint="etcd:2379",cluster_id="c1",job="any",instance="b"}', values: '1x40' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="put",job="any",instance="b"}', values: '1x40' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="default",operation="put",job="any",instance="b"}', values: '0+3x40' }
+      - { series: 'etcd_probe_cluster_success{etcd_cluster="default",operation="get",job="any",instance="b"}', values: '1x40' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="default",operation="get",job="any",instance="b"}', values: '0+3x40' }
+      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="default",operation="put",job="any",instance="b"}', values: '0+3x40' }
+      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="default",operation="put",le="1.0",job="any",instance="b"}', values: '0+3x13 41+3x26' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 5m
+  - name: 'A new pod at the same address continues the latency budget of the previous one'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="default",job="any",instance="a",pod="old"}', values: '0+3x20 stale' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="default",le="0.5",job="any",instance="a",pod="old"}', values: '0+3x20 stale' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="default",job="any",instance="a",pod="new"}', values: '_x21 0+3x19' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="default",le="0.5",job="any",instance="a",pod="new"}', values: '_x21 0x19' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 7m45s
+        exp_samples:
+          - { labels: '{alertname="EtcdWriteLatencyBudgetBurn"}', value: 1 }

@@ -25,7 +25,7 @@ public sealed class RulesTests
             .Contain("SUCCESS");
 
     [EtcdTheory("amtool", "promtool")]
-    [InlineData("cluster_labels=etcd_cluster,cluster")]
+    [InlineData("cluster_labels=etcd_cluster,cluster", "EtcdQuorumLost.for=0s")]
     [InlineData("cluster_labels=cluster, etcd_cluster,region,cluster", "severity.critical=page", "object_labels=release=a")]
     [InlineData("probe_selector=job=~\"a|b\"", "etcd_selector=env!=\"x\"", "scrape_interval=2m", "runbook_url=http://a/{name}?x=1#y")]
     public async Task Rules_generated_with_custom_settings_are_valid(params string[] sets)

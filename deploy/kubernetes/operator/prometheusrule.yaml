@@ -355,24 +355,25 @@ spec:
               unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
     - name: etcd-probe-cluster
       rules:
-        # Exporters that report an outage.
-        - record: instance:etcd_probe_cluster_failing:info
+        # The current time, for exporters that report an outage.
+        - record: instance:etcd_probe_cluster_failing:timestamp
           expr: |-
-            group by (job, instance, etcd_cluster) (
+            time() * group by (job, instance, etcd_cluster) (
               etcd_probe_cluster_writable == 0 or etcd_probe_cluster_success{operation="get"} == 0
                 or etcd_probe_cluster_failure_tolerance < 0 or etcd_probe_cluster_has_leader == 0
             )
-        # Operations that succeeded for an exporter between its last two scrapes, each time within a second. The gauge alone is not enough: with a
-        # long interval or timeout, it stays 1 for minutes into an outage. A linearizable read proves that the cluster has a leader and quorum.
+        # Operations that succeeded within a second for an exporter between its last two scrapes. The gauge alone is not enough: it stays 1 for
+        # minutes into an outage if the interval or timeout is long, or if the scrapes stop. A linearizable read proves leader and quorum.
         - record: cluster_id:etcd_probe_cluster_success:fresh
           expr: |-
             group by (etcd_cluster, cluster_id, operation) (
               (
                 etcd_probe_cluster_success == 1
-                  unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_failing:info
+                  unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_failing:timestamp
                   unless irate(etcd_probe_cluster_attempts_total[5m]) == 0
-                  unless irate(etcd_probe_cluster_duration_seconds_count[5m])
-                    > ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m])
+                  unless ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m]) == 0
+                  unless timestamp(etcd_probe_cluster_success)
+                    < on (etcd_cluster) group_left () min by (etcd_cluster) (min_over_time(instance:etcd_probe_cluster_failing:timestamp[2m]))
               ) * on (job, instance, etcd_cluster) group_left (cluster_id) instance:etcd_probe_cluster_id:info
             )
         # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed.
@@ -383,6 +384,9 @@ spec:
                 and on (etcd_cluster, cluster_id, operation) cluster_id:etcd_probe_cluster_success:fresh
             )
         # With a 1m scrape interval, a single sample outlasts the "for" duration. The first "unless" clause then requires two bad samples in a row.
+        # The second one drops an exporter if the operation works for another exporter of the same cluster. The other exporter's latest success may
+        # predate the outage, so it counts only once the failure is as old as the "for" duration. Exporters that fail in turn, as sidecars do in a
+        # rolling restart, keep one alert pending, so the first recent failure sets that age. The next three alerts work in the same way.
         - alert: EtcdClusterWritesFailing
           expr: |-
             max by (etcd_cluster) (
@@ -391,9 +395,9 @@ spec:
                 unless on (job, instance, etcd_cluster) (
                   instance:etcd_probe_cluster_id:info
                   and on (job, instance, etcd_cluster) (
-                    instance:etcd_probe_cluster_failing:info offset 30s
+                    instance:etcd_probe_cluster_failing:timestamp offset 30s
                       or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
-                        (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                        (instance:etcd_probe_cluster_failing:timestamp offset 30s unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
                   )
                   and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="put"}
                 )
@@ -418,7 +422,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdClusterReadsFailing
           expr: |-
             max by (etcd_cluster) (
@@ -427,9 +431,9 @@ spec:
                 unless on (job, instance, etcd_cluster) (
                   instance:etcd_probe_cluster_id:info
                   and on (job, instance, etcd_cluster) (
-                    instance:etcd_probe_cluster_failing:info offset 30s
+                    instance:etcd_probe_cluster_failing:timestamp offset 30s
                       or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
-                        (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                        (instance:etcd_probe_cluster_failing:timestamp offset 30s unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
                   )
                   and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
                 )
@@ -454,7 +458,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
         - alert: EtcdQuorumLost
           expr: |-
@@ -464,9 +468,9 @@ spec:
                 unless on (job, instance, etcd_cluster) (
                   instance:etcd_probe_cluster_id:info
                   and on (job, instance, etcd_cluster) (
-                    instance:etcd_probe_cluster_failing:info offset 30s
+                    instance:etcd_probe_cluster_failing:timestamp offset 30s
                       or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
-                        (instance:etcd_probe_cluster_failing:info offset 30s unless instance:etcd_probe_cluster_failing:info offset 2m)
+                        (instance:etcd_probe_cluster_failing:timestamp offset 30s unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
                   )
                   and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
                 )
@@ -492,7 +496,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdNoLeader
           expr: |-
             max by (etcd_cluster) (
@@ -500,9 +504,9 @@ spec:
                 unless on (job, instance, etcd_cluster) (
                   instance:etcd_probe_cluster_id:info
                   and on (job, instance, etcd_cluster) (
-                    instance:etcd_probe_cluster_failing:info offset 1m
+                    instance:etcd_probe_cluster_failing:timestamp offset 1m
                       or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
-                        (instance:etcd_probe_cluster_failing:info offset 1m unless instance:etcd_probe_cluster_failing:info offset 2m)
+                        (instance:etcd_probe_cluster_failing:timestamp offset 1m unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
                   )
                   and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh{operation="get"}
                 )
@@ -527,7 +531,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
         - alert: EtcdFaultToleranceExhausted
           expr: |-
@@ -558,7 +562,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdSplitBrain
           expr: |-
             max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="confirmed"}) == 1
@@ -581,7 +585,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdSplitBrain
           expr: |-
             max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
@@ -603,7 +607,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdConsistencyViolation
           expr: |-
             sum by (etcd_cluster, kind) (increase(etcd_probe_consistency_violations_total[1h])) > 0
@@ -625,7 +629,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
         # The 4m range is shorter than the "for" duration, so a single burst does not fire.
         - alert: EtcdFrequentLeaderChanges
@@ -656,7 +660,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdTermDivergence
           expr: |-
             max by (etcd_cluster) (etcd_probe_cluster_term_spread) > 0
@@ -679,7 +683,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdMemberListMismatch
           expr: |-
             max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) > 0
@@ -702,7 +706,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdVersionsDiffer
           expr: |-
             count by (etcd_cluster) (max by (etcd_cluster, version) (etcd_probe_member_info{version!=""})) > 1
@@ -724,7 +728,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
     - name: etcd-probe-endpoint
       rules:
         - record: etcd_endpoint:etcd_probe_member:info
@@ -802,6 +806,7 @@ spec:
                 rate(etcd_probe_attempts_total[2m])
                   and min_over_time(etcd_probe_success[2m]) == 1
                   and irate(etcd_probe_attempts_total[2m]) > 0
+                  and time() - timestamp(etcd_probe_success) < 30
                   unless rate(etcd_probe_duration_seconds_count[2m]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{le="1.0"}[2m])
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             )
@@ -838,7 +843,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
         # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
         # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
@@ -902,7 +907,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The reported stall location can change during a stall, so any recent "log" or "disk" location counts. With a 1m scrape interval, two
         # samples must report the stall.
         - alert: EtcdDiskStalled
@@ -942,7 +947,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdEndpointReadStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -971,7 +976,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWatchStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -1001,7 +1006,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdLeaseFailing
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -1031,7 +1036,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdLeaseFailing
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble=~"ended_early|never_ends"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -1058,7 +1063,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdLargePacketsLost
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_large_values_lost == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -1082,7 +1087,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdEndpointDown
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
@@ -1111,7 +1116,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The offset keeps a short history, as after an installation, from standing in for the whole range.
         - alert: EtcdProbeSlowWrites
           expr: |-
@@ -1141,7 +1146,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdStaleLeader
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -1174,7 +1179,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdAlarmNoSpace
           expr: |-
             max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="NOSPACE"} == 1)
@@ -1200,7 +1205,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdAlarmCorrupt
           expr: |-
             max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="CORRUPT"} == 1)
@@ -1226,60 +1231,57 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
     - name: etcd-probe-error-budget
       rules:
         # Each exporter's cluster writes, by window and result. The results overlap: fast writes also count as succeeded and attempted.
+        # The sum includes the pods that had the same address before, and the copies from two Prometheus replicas count once.
         - record: instance:etcd_probe_cluster_puts:increase
           expr: |-
-            label_replace(
-              label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])), "window", "5m", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])), "window", "30m", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])), "window", "1h", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[6h])), "window", "6h", "", ""),
-              "result", "attempted", "", ""
-            ) or label_replace(
-              label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))), "window", "5m", "", "")
-                or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m]))), "window", "30m", "", "")
-                or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))), "window", "1h", "", "")
-                or label_replace(sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[6h]))), "window", "6h", "", ""),
-              "result", "failed", "", ""
-            ) or label_replace(
-              label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_count[5m])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])
-                ), "window", "5m", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_count[30m])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])
-                ), "window", "30m", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_count[1h])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])
-                ), "window", "1h", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_count[6h])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])
-                ), "window", "6h", "", ""),
-              "result", "succeeded", "", ""
-            ) or label_replace(
-              label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])
-                ), "window", "5m", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])
-                ), "window", "30m", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h])
-                ), "window", "1h", "", "")
-                or label_replace(max by (job, instance, etcd_cluster) (
-                  increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h])
-                    or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h])
-                ), "window", "6h", "", ""),
-              "result", "fast", "", ""
+            sum by (job, instance, etcd_cluster, window, result) (
+              max without (prometheus_replica, replica) (
+                label_replace(
+                  label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]), "window", "5m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]), "window", "30m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]), "window", "1h", "", "")
+                    or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[6h]), "window", "6h", "", ""),
+                  "result", "attempted", "", ""
+                ) or label_replace(
+                  label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[5m]), "window", "5m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[30m]), "window", "30m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[1h]), "window", "1h", "", "")
+                    or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[6h]), "window", "6h", "", ""),
+                  "result", "failed", "", ""
+                ) or label_replace(
+                  label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[5m]), "window", "5m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[30m]), "window", "30m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[1h]), "window", "1h", "", "")
+                    or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[6h]), "window", "6h", "", ""),
+                  "result", "succeeded", "", ""
+                ) or label_replace(
+                  label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]), "window", "5m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]), "window", "30m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]), "window", "1h", "", "")
+                    or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]), "window", "6h", "", ""),
+                  "result", "fast", "", ""
+                )
+              )
+            ) or sum by (job, instance, etcd_cluster, window, result) (
+              max without (prometheus_replica, replica) (
+                label_replace(
+                  label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]), "window", "5m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]), "window", "30m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h]), "window", "1h", "", "")
+                    or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h]), "window", "6h", "", ""),
+                  "result", "succeeded", "", ""
+                ) or label_replace(
+                  label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]), "window", "5m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]), "window", "30m", "", "")
+                    or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]), "window", "1h", "", "")
+                    or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]), "window", "6h", "", ""),
+                  "result", "fast", "", ""
+                )
+              )
             )
         # Exporters whose fraction of failed or slow writes is over four times that of another exporter of the same cluster, so that the cluster
         # is not the cause. The other exporter must be running and have about as many writes in the window as any.
@@ -1410,7 +1412,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWriteErrorBudgetBurn
           expr: |-
             etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > 6 * 0.001
@@ -1439,7 +1441,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWriteLatencyBudgetBurn
           expr: |-
             etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > 14.4 * 0.001
@@ -1471,7 +1473,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWriteLatencyBudgetBurn
           expr: |-
             etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > 6 * 0.001
@@ -1503,7 +1505,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
     - name: etcd-probe-upkeep
       rules:
         # A copy of etcd_endpoint:etcd_probe_member:info, so that this group does not depend on the order in which groups are evaluated.
@@ -1564,7 +1566,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The 15m window suppresses the alert once the growth has stopped.
         - alert: EtcdDatabaseFillingUp
           expr: |-
@@ -1595,7 +1597,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
         - alert: EtcdDatabaseGrowing
           expr: |-
@@ -1623,7 +1625,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWatchStarved
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info)
@@ -1647,7 +1649,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdLearnerLagging
           expr: |-
             max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
@@ -1676,7 +1678,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdCertificateExpiring
           expr: |-
             min by (etcd_cluster, etcd_endpoint, etcd_member, node, side) (
@@ -1717,7 +1719,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdCertificateExpiring
           expr: |-
             min by (etcd_cluster, etcd_endpoint, etcd_member, node, side) (
@@ -1758,7 +1760,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
         - alert: EtcdBackupOld
           expr: |-
@@ -1785,7 +1787,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdBackupSmall
           expr: |-
             max by (etcd_cluster, pattern) (etcd_probe_backup_newest_size_bytes > 0)
@@ -1809,14 +1811,17 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
     - name: etcd-server
       rules:
         - alert: EtcdWalFsyncSlow
           expr: |-
             0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
-              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025, 0.025)
-                and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025
+              or clamp_max(
+                histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025
+                  and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025,
+                0.025
+              )
           for: 10m
           keep_firing_for: 2m
           labels:
@@ -1841,13 +1846,18 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWalFsyncSlow
           expr: |-
             0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= 0.5
-              unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])) / 0.001)) < 0.5
-              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5, 0.5)
-                and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > 0.5
+              unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
+                rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])
+              ) / 0.001)) < 0.5
+              or clamp_max(
+                histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+                  and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > 0.5,
+                0.5
+              )
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -1872,12 +1882,15 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdBackendCommitSlow
           expr: |-
             0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.025
-              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025, 0.025)
-                and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025
+              or clamp_max(
+                histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
+                  and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025,
+                0.025
+              )
           for: 10m
           keep_firing_for: 2m
           labels:
@@ -1902,13 +1915,18 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdBackendCommitSlow
           expr: |-
             0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= 0.25
-              unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])) / 0.001)) < 0.25
-              or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25, 0.25)
-                and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > 0.25
+              unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
+                rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])
+              ) / 0.001)) < 0.25
+              or clamp_max(
+                histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+                  and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > 0.25,
+                0.25
+              )
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -1933,7 +1951,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # Two cases without fsyncs are excluded. With --unsafe-no-fsync, the member keeps committing proposals. If the exporter reports that the
         # member receives no entries or is blocked on its log output, EtcdEndpointWriteStalled fires instead.
         - alert: EtcdDiskStalled
@@ -1965,7 +1983,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdProbeBucketsMissing
           expr: |-
             etcd_server_has_leader unless on (job, instance) etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}
@@ -1991,7 +2009,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The 4m range is shorter than the "for" duration, so a single stall does not fire.
         - alert: EtcdHeartbeatsLate
           expr: |-
@@ -2020,12 +2038,15 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdPeerNetworkSlow
           expr: |-
             0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= 0.15
-              or clamp_max(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15, 0.15)
-                and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
+              or clamp_max(
+                histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
+                  and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15,
+                0.15
+              )
           for: 10m
           keep_firing_for: 2m
           labels:
@@ -2050,7 +2071,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdWatchersSlow
           expr: |-
             etcd_debugging_mvcc_slow_watcher_total > 0
@@ -2079,7 +2100,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The series is created on the first failure, which increase() cannot detect.
         - alert: EtcdSnapshotSendFailing
           expr: |-
@@ -2106,7 +2127,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdDatabaseQuotaLow
           expr: |-
             last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
@@ -2134,7 +2155,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # Skipped while the probe-based rule applies to the same endpoint.
         - alert: EtcdDatabaseFillingUp
           expr: |-
@@ -2163,7 +2184,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdDatabaseFillingUp
           expr: |-
             (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes)
@@ -2193,7 +2214,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
         - alert: EtcdDatabaseGrowing
           expr: |-
@@ -2226,7 +2247,7 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         - alert: EtcdDatabaseFragmented
           expr: |-
             (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes[5m]) > 0)
@@ -2255,4 +2276,4 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
-              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}

@@ -27,8 +27,9 @@ public sealed class RuleValuesTests
     [InlineData("--set election_timeout=3s", "round_trip_time_seconds_bucket[5m])) > 0.45\n")]
     [InlineData("--set runbook_url=http://x:10379/runbooks/{name}", "runbook_url: http://x:10379/runbooks/EtcdQuorumLost\n")]
     [InlineData("--set dashboard_url=https://grafana.example/", "dashboard_url: https://grafana.example/d/etcd-probe-overview\n")]
-    [InlineData("--set cluster_labels=etcd_cluster,env",
-        "max by (etcd_cluster, env) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster, env)")]
+    [InlineData("--set cluster_labels=etcd_cluster,env", "max by (etcd_cluster, env) (etcd_probe_cluster_term_spread)")]
+    [InlineData("--set EtcdQuorumLost.for=45s", "instance:etcd_probe_cluster_failing:timestamp offset 45s\n")]
+    [InlineData("--set EtcdQuorumLost.for=0s", "(instance:etcd_probe_cluster_failing:timestamp  unless ")]
     [InlineData("--set labels.team=platform", "severity: critical\n          team: platform\n")]
     [InlineData("--set labels.shift=24/7", "severity: none\n          shift: \"24/7\"\n")]
     [InlineData("--set keep_firing_for=0s", "for: 5m\n        labels:")]
@@ -110,9 +111,8 @@ public sealed class RuleValuesTests
 
         (file.ExitCode, file.Error).Should().Be((0, ""));
         file.Output.Should().Be(flags.Output);
-        both.Output.Should()
-            .Be(file.Output.Replace("wal_fsync_duration_seconds_bucket[5m])) > 2\n", "wal_fsync_duration_seconds_bucket[5m])) > 3\n")
-                .Replace(" 2s).", " 3s)."));
+        both.Output.Should().NotBe(file.Output)
+            .And.Be((await CliRun.RunAsync("rules --values v.yml", null, _ => Yaml.Replace("page: 2s", "page: 3s"))).Output);
     }
 
     [Fact]

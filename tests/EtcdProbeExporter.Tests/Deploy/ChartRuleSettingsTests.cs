@@ -33,7 +33,7 @@ public sealed class ChartRuleSettingsTests
             severity.critical: page
             severity: { warning: ticket, none: heartbeat }
             """);
-        AssertSameOutput("{ scrape_interval: 2m, keep_firing_for: 0s, election_timeout: 250ms }");
+        AssertSameOutput("{ scrape_interval: 2m, keep_firing_for: 0s, election_timeout: 250ms, EtcdQuorumLost.for: 0s }");
         AssertSameOutput("{ scrape_interval: 1s, EtcdDatabaseFragmented: { at_least: 2000000000, ticket: 0.125, for: 67m30s } }");
     }
 

@@ -21,7 +21,7 @@ groups:
               and on (${exporter_labels}) etcd_probe_cluster_success{operation="get"} == 1
               unless on (${series_labels}) irate(etcd_probe_attempts_total{operation="get"}[5m]) == 0
           )
-      ## etcd computes member IDs from the peer URLs and the cluster token, and the cluster ID from the member IDs (computeMemberID and genID in
+      ## etcd computes member IDs from the peer URLs and the cluster token, and the cluster ID from the member IDs (member.go and cluster.go in
       ## server/etcdserver/api/membership).
       # The time at which an exporter read from a cluster, labeled with one of its configured endpoints. Clusters that were bootstrapped with the
       # same flags have the same ID. The cluster_id label is therefore left out if one exporter is behind the revision that another saw 90s ago.
@@ -62,24 +62,25 @@ groups:
             unless on (${series_labels}) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
   - name: etcd-probe-cluster
     rules:
-      # Exporters that report an outage.
-      - record: instance:etcd_probe_cluster_failing:info
+      # The current time, for exporters that report an outage.
+      - record: instance:etcd_probe_cluster_failing:timestamp
         expr: |-
-          group by (${exporter_labels}) (
+          time() * group by (${exporter_labels}) (
             etcd_probe_cluster_writable == 0 or etcd_probe_cluster_success{operation="get"} == 0
               or etcd_probe_cluster_failure_tolerance < 0 or etcd_probe_cluster_has_leader == 0
           )
-      # Operations that succeeded for an exporter between its last two scrapes, each time within a second. The gauge alone is not enough: with a
-      # long interval or timeout, it stays 1 for minutes into an outage. A linearizable read proves that the cluster has a leader and quorum.
+      # Operations that succeeded within a second for an exporter between its last two scrapes. The gauge alone is not enough: it stays 1 for
+      # minutes into an outage if the interval or timeout is long, or if the scrapes stop. A linearizable read proves leader and quorum.
       - record: cluster_id:etcd_probe_cluster_success:fresh
         expr: |-
           group by (etcd_cluster, cluster_id, operation) (
             (
               etcd_probe_cluster_success == 1
-                unless on (${exporter_labels}) instance:etcd_probe_cluster_failing:info
+                unless on (${exporter_labels}) instance:etcd_probe_cluster_failing:timestamp
                 unless irate(etcd_probe_cluster_attempts_total[5m]) == 0
-                unless irate(etcd_probe_cluster_duration_seconds_count[5m])
-                  > ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m])
+                unless ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m]) == 0
+                unless timestamp(etcd_probe_cluster_success)
+                  < on (etcd_cluster) group_left () min by (etcd_cluster) (min_over_time(instance:etcd_probe_cluster_failing:timestamp[2m]))
             ) ${join_cluster_id}
           )
       # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed.
@@ -90,6 +91,9 @@ groups:
               and on (etcd_cluster, cluster_id, operation) cluster_id:etcd_probe_cluster_success:fresh
           )
       # With a 1m scrape interval, a single sample outlasts the "for" duration. The first "unless" clause then requires two bad samples in a row.
+      # The second one drops an exporter if the operation works for another exporter of the same cluster. The other exporter's latest success may
+      # predate the outage, so it counts only once the failure is as old as the "for" duration. Exporters that fail in turn, as sidecars do in a
+      # rolling restart, keep one alert pending, so the first recent failure sets that age. The next three alerts work in the same way.
       - alert: EtcdClusterWritesFailing
         expr: |-
           max by (etcd_cluster) (
@@ -109,7 +113,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for ${for}, even with failover.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdClusterReadsFailing
         expr: |-
           max by (etcd_cluster) (
@@ -129,7 +133,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for ${for}, even with failover.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
@@ -151,7 +155,7 @@ groups:
             Writes and linearizable reads fail until quorum is restored.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdNoLeader
         expr: |-
           max by (etcd_cluster) (
@@ -170,7 +174,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has had no leader for ${for}. Writes and linearizable reads fail until a leader is elected.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
@@ -192,7 +196,7 @@ groups:
             fails.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdSplitBrain # page
         expr: |-
           max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="confirmed"}) == 1
@@ -206,7 +210,7 @@ groups:
             or a read that missed an acknowledged write.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdSplitBrain # ticket
         expr: |-
           max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
@@ -221,7 +225,7 @@ groups:
             committing.
             Do now: Wait a minute in case an election is in progress, then run etcd-probe-exporter check.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdConsistencyViolation
         expr: |-
           sum by (etcd_cluster, kind) (increase(etcd_probe_consistency_violations_total[1h])) > 0
@@ -234,7 +238,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
       # The 4m range is shorter than the "for" duration, so a single burst does not fire.
       - alert: EtcdFrequentLeaderChanges
@@ -256,7 +260,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader elections (raft term increases) in the last 15 minutes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdTermDivergence
         expr: |-
           max by (etcd_cluster) (etcd_probe_cluster_term_spread) > 0
@@ -270,7 +274,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for ${for} (currently by {{ $value }}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdMemberListMismatch
         expr: |-
           max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (${exporter_labels}) instance:etcd_probe_cluster_reads_isolated:info) > 0
@@ -285,7 +289,7 @@ groups:
             reported failure tolerance may be unknown or wrong.
             Do now: Run etcd-probe-exporter check to see which members are affected.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdVersionsDiffer
         expr: |-
           count by (etcd_cluster) (max by (etcd_cluster, version) (etcd_probe_member_info{version!=""})) > 1
@@ -299,7 +303,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for ${for}.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-endpoint
     rules:
       - record: etcd_endpoint:etcd_probe_member:info
@@ -352,6 +356,7 @@ groups:
               rate(etcd_probe_attempts_total[2m])
                 and min_over_time(etcd_probe_success[2m]) == 1
                 and irate(etcd_probe_attempts_total[2m]) > 0
+                and time() - timestamp(etcd_probe_success) < 30
                 unless rate(etcd_probe_duration_seconds_count[2m]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{le="1.0"}[2m])
             ) ${join_member_id} ${join_member}
           )
@@ -381,7 +386,7 @@ groups:
             but the same members respond to another exporter.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
       # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
@@ -431,7 +436,7 @@ groups:
             had stalled writes in the last few minutes.{{ end }}
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The reported stall location can change during a stall, so any recent "log" or "disk" location counts. With a 1m scrape interval, two
       # samples must report the stall.
       - alert: EtcdDiskStalled # probes
@@ -459,7 +464,7 @@ groups:
             ${endpoint}: a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable.
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdEndpointReadStalled
         expr: |-
           max by (${alert_labels}) (
@@ -476,7 +481,7 @@ groups:
             ${endpoint}: linearizable reads have timed out for ${for}. Writes and serializable reads still succeed.
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWatchStalled
         expr: |-
           max by (${alert_labels}) (
@@ -493,7 +498,7 @@ groups:
             ${endpoint} has delivered no watch events for ${for}, although writes succeed. Clients that watch through it have stale data.
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLeaseFailing # page
         expr: |-
           max by (${alert_labels}) (
@@ -511,7 +516,7 @@ groups:
             expire.
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLeaseFailing # ticket
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_lease_info{trouble=~"ended_early|never_ends"} == 1) ${join_member})
@@ -526,7 +531,7 @@ groups:
             be released.
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLargePacketsLost
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_large_values_lost == 1) ${join_member})
@@ -540,7 +545,7 @@ groups:
             ${endpoint}: requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdEndpointDown
         expr: |-
           max by (${alert_labels}) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
@@ -555,7 +560,7 @@ groups:
             ${this_endpoint})" ${this_endpoint_args} | query }} Its current state is {{ .Labels.state }}.{{ end }}
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The offset keeps a short history, as after an installation, from standing in for the whole range.
       - alert: EtcdProbeSlowWrites
         expr: |-
@@ -573,7 +578,7 @@ groups:
             ${EtcdProbeSlowWrites.slow}, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
             Do now: ${endpoint_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdStaleLeader
         expr: |-
           max by (${alert_labels}) (
@@ -595,7 +600,7 @@ groups:
             the leader after losing leadership. It cannot commit, so this is not a split brain.
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdAlarmNoSpace
         expr: |-
           max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="NOSPACE"} == 1)
@@ -613,7 +618,7 @@ groups:
             {{ $labels.alarm_member_id }}{{ end }} and rejects all writes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdAlarmCorrupt
         expr: |-
           max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="CORRUPT"} == 1)
@@ -631,62 +636,59 @@ groups:
             {{ $labels.alarm_member_id }}{{ end }} and rejects all writes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-error-budget
     rules:
       ## Multiwindow, multi-burn-rate alerts. See Google, The Site Reliability Workbook, table 5-8.
       ## The duration histogram supports exporter 0.1, which has no put_excess histogram.
       # Each exporter's cluster writes, by window and result. The results overlap: fast writes also count as succeeded and attempted.
+      # The sum includes the pods that had the same address before, and the copies from two Prometheus replicas count once.
       - record: instance:etcd_probe_cluster_puts:increase
         expr: |-
-          label_replace(
-            label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])), "window", "5m", "", "")
-              or label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])), "window", "30m", "", "")
-              or label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])), "window", "1h", "", "")
-              or label_replace(max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{operation="put"}[6h])), "window", "6h", "", ""),
-            "result", "attempted", "", ""
-          ) or label_replace(
-            label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))), "window", "5m", "", "")
-              or label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m]))), "window", "30m", "", "")
-              or label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))), "window", "1h", "", "")
-              or label_replace(sum by (${exporter_labels}) (max by (${exporter_labels}, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[6h]))), "window", "6h", "", ""),
-            "result", "failed", "", ""
-          ) or label_replace(
-            label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_count[5m])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])
-              ), "window", "5m", "", "")
-              or label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_count[30m])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])
-              ), "window", "30m", "", "")
-              or label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_count[1h])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])
-              ), "window", "1h", "", "")
-              or label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_count[6h])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])
-              ), "window", "6h", "", ""),
-            "result", "succeeded", "", ""
-          ) or label_replace(
-            label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])
-              ), "window", "5m", "", "")
-              or label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])
-              ), "window", "30m", "", "")
-              or label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h])
-              ), "window", "1h", "", "")
-              or label_replace(max by (${exporter_labels}) (
-                increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h])
-                  or on (${exporter_labels}) increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h])
-              ), "window", "6h", "", ""),
-            "result", "fast", "", ""
+          sum by (${exporter_labels}, window, result) (
+            max without (prometheus_replica, replica) (
+              label_replace(
+                label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[6h]), "window", "6h", "", ""),
+                "result", "attempted", "", ""
+              ) or label_replace(
+                label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[5m]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[6h]), "window", "6h", "", ""),
+                "result", "failed", "", ""
+              ) or label_replace(
+                label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[5m]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[6h]), "window", "6h", "", ""),
+                "result", "succeeded", "", ""
+              ) or label_replace(
+                label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]), "window", "6h", "", ""),
+                "result", "fast", "", ""
+              )
+            )
+          ) or sum by (${exporter_labels}, window, result) (
+            max without (prometheus_replica, replica) (
+              label_replace(
+                label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h]), "window", "6h", "", ""),
+                "result", "succeeded", "", ""
+              ) or label_replace(
+                label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]), "window", "6h", "", ""),
+                "result", "fast", "", ""
+              )
+            )
           )
       # Exporters whose fraction of failed or slow writes is over four times that of another exporter of the same cluster, so that the cluster
       # is not the cause. The other exporter must be running and have about as many writes in the window as any.
@@ -810,7 +812,7 @@ groups:
             ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWriteErrorBudgetBurn # ticket
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
@@ -831,7 +833,7 @@ groups:
             (budget ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Compacting a large database can stall writes for four seconds every five minutes. No write fails and no endpoint changes state, but
       ## clients are still affected.
       - alert: EtcdWriteLatencyBudgetBurn # page
@@ -857,7 +859,7 @@ groups:
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWriteLatencyBudgetBurn # ticket
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
@@ -881,7 +883,7 @@ groups:
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-upkeep
     rules:
       # A copy of etcd_endpoint:etcd_probe_member:info, so that this group does not depend on the order in which groups are evaluated.
@@ -907,7 +909,7 @@ groups:
             ${endpoint}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp # ticket
         expr: |-
@@ -928,7 +930,7 @@ groups:
             ${endpoint}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
       - alert: EtcdDatabaseGrowing
         expr: |-
@@ -949,7 +951,7 @@ groups:
             growth rate.
             Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWatchStarved
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) ${join_upkeep_member})
@@ -963,7 +965,7 @@ groups:
             ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLearnerLagging
         expr: |-
           max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
@@ -983,7 +985,7 @@ groups:
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
             Do now: Check that the learner has caught up with the leader, then promote it.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## The thresholds also consider the remaining fraction of the lifetime. A one-year certificate opens a ticket a month before it expires. A
       ## short-lived one (Vault, step-ca) alerts only when its renewal is overdue. For a CA, only the expiry time is known.
       - alert: EtcdCertificateExpiring # page
@@ -1015,7 +1017,7 @@ groups:
             {{ $value | humanizeDuration }}. New TLS connections will then fail.
             Do now: Renew the expiring certificate.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdCertificateExpiring # ticket
         expr: |-
           min by (${alert_labels}, side) (
@@ -1045,7 +1047,7 @@ groups:
             {{ $value | humanizeDuration }}.
             Do now: Renew the expiring certificate.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
       ## on every node.
       # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
@@ -1066,7 +1068,7 @@ groups:
             exporter cannot list {{ $labels.pattern }}{{ end }}.
             Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdBackupSmall
         expr: |-
           max by (etcd_cluster, pattern) (etcd_probe_backup_newest_size_bytes > 0)
@@ -1082,4 +1084,4 @@ groups:
             usual size.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}

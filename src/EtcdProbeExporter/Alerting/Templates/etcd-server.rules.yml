@@ -7,14 +7,19 @@
 # p99 and the threshold share a bucket, the mean, which is exact, must exceed the threshold too.
 # A critical latency alert also needs a slow observation in the last 90s. That is longer than a minute, so a disk that stalls every minute
 # pages, and shorter than the "for" duration, so a single stall does not. A range without observations proves nothing, because the disk may hang.
+# If 90s hold fewer than two scrapes, the last two are used.
+## That range is written with two units, because only ranges with one unit grow with scrape_interval.
 groups:
   - name: etcd-server
     rules:
       - alert: EtcdWalFsyncSlow # ticket
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdWalFsyncSlow.ticket}
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.ticket}, ${EtcdWalFsyncSlow.ticket})
-              and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > ${EtcdWalFsyncSlow.ticket}
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.ticket}
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > ${EtcdWalFsyncSlow.ticket},
+              ${EtcdWalFsyncSlow.ticket}
+            )
         for: 10m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -27,13 +32,18 @@ groups:
             ${EtcdWalFsyncSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWalFsyncSlow # page
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdWalFsyncSlow.page}
-            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])) / 0.001)) < ${EtcdWalFsyncSlow.page}
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.page}, ${EtcdWalFsyncSlow.page})
-              and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > ${EtcdWalFsyncSlow.page}
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
+              rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])
+            ) / 0.001)) < ${EtcdWalFsyncSlow.page}
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.page}
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > ${EtcdWalFsyncSlow.page},
+              ${EtcdWalFsyncSlow.page}
+            )
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -46,12 +56,15 @@ groups:
             ${EtcdWalFsyncSlow.page}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdBackendCommitSlow # ticket
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdBackendCommitSlow.ticket}
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.ticket}, ${EtcdBackendCommitSlow.ticket})
-              and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > ${EtcdBackendCommitSlow.ticket}
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.ticket}
+                and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > ${EtcdBackendCommitSlow.ticket},
+              ${EtcdBackendCommitSlow.ticket}
+            )
         for: 10m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -64,13 +77,18 @@ groups:
             ${EtcdBackendCommitSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdBackendCommitSlow # page
         expr: |-
           0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdBackendCommitSlow.page}
-            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])) / 0.001)) < ${EtcdBackendCommitSlow.page}
-            or clamp_max(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.page}, ${EtcdBackendCommitSlow.page})
-              and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > ${EtcdBackendCommitSlow.page}
+            unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
+              rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])
+            ) / 0.001)) < ${EtcdBackendCommitSlow.page}
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.page}
+                and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > ${EtcdBackendCommitSlow.page},
+              ${EtcdBackendCommitSlow.page}
+            )
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -83,7 +101,7 @@ groups:
             ${EtcdBackendCommitSlow.page}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## The member must have had a leader for the whole range. After a partition heals, it sees the leader a few seconds before entries arrive.
       # Two cases without fsyncs are excluded. With --unsafe-no-fsync, the member keeps committing proposals. If the exporter reports that the
       # member receives no entries or is blocked on its log output, EtcdEndpointWriteStalled fires instead.
@@ -106,7 +124,7 @@ groups:
             the latency histograms do not show.
             Do now: Check the disk and the kernel log on the node, and run etcd-probe-exporter check.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
       - alert: EtcdProbeBucketsMissing # etcd
         expr: |-
@@ -122,7 +140,7 @@ groups:
             ${member} has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
@@ -139,12 +157,15 @@ groups:
             ${member} sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdPeerNetworkSlow
         expr: |-
           0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= ${EtcdPeerNetworkSlow.ticket}
-            or clamp_max(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > ${EtcdPeerNetworkSlow.ticket}, ${EtcdPeerNetworkSlow.ticket})
-              and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > ${EtcdPeerNetworkSlow.ticket}
+            or clamp_max(
+              histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > ${EtcdPeerNetworkSlow.ticket}
+                and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > ${EtcdPeerNetworkSlow.ticket},
+              ${EtcdPeerNetworkSlow.ticket}
+            )
         for: 10m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -157,7 +178,7 @@ groups:
             ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWatchersSlow
         expr: |-
           etcd_debugging_mvcc_slow_watcher_total > ${EtcdWatchersSlow.more_than}
@@ -173,7 +194,7 @@ groups:
             ${member} has had slow watchers or pending watch events for ${for} (currently {{ $value | printf "%.0f" }}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
@@ -189,7 +210,7 @@ groups:
             ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
       - alert: EtcdDatabaseQuotaLow
         expr: |-
@@ -206,7 +227,7 @@ groups:
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp # etcd_page
         expr: |-
@@ -224,7 +245,7 @@ groups:
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdDatabaseFillingUp # etcd_ticket
         expr: |-
           (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes)
@@ -243,7 +264,7 @@ groups:
             ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseGrowing # etcd
         expr: |-
@@ -265,7 +286,7 @@ groups:
             ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
             Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdDatabaseFragmented
         expr: |-
           (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes[5m]) > 0)
@@ -282,4 +303,4 @@ groups:
             ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
-          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}

@@ -81,15 +81,13 @@ join_cluster_id: '* on (${exporter_labels}) group_left (cluster_id) instance:etc
 join_member_id: '* on (${series_labels}) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info'
 
 # Drops an exporter's cluster series if an operation works for another exporter of the same cluster: (${vouched_for}{operation="put"}).
-# The other exporter's latest success may predate the outage. It therefore counts only when the alert is about to fire, and never restarts the
-# "for" duration. Exporters that fail in turn, as sidecars do in a rolling restart, keep one alert pending, so the first of them sets that time.
-# For the etcd-probe-cluster group. The lines are indented for use in a rule.
+# EtcdClusterWritesFailing explains the offsets. For the etcd-probe-cluster group. The lines are indented for use in a rule.
 vouched_for: |-
   instance:etcd_probe_cluster_id:info
                   and on (${exporter_labels}) (
-                    instance:etcd_probe_cluster_failing:info ${before_for}
+                    instance:etcd_probe_cluster_failing:timestamp ${before_for}
                       or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
-                        (instance:etcd_probe_cluster_failing:info ${before_for} unless instance:etcd_probe_cluster_failing:info offset 2m)
+                        (instance:etcd_probe_cluster_failing:timestamp ${before_for} unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
                   )
                   and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh
 
