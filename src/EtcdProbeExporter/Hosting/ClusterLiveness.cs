@@ -17,6 +17,7 @@ internal sealed class ClusterLiveness(ProbeConfiguration probe)
     private readonly TimeSpan _maxTickGap = probe.Interval + (2 * probe.Timeout);
 
     private bool _hasTicked;
+    private bool _hasThrown;
     private Instant? _evaluatedAt;
     private TimeSpan _sinceEvaluation;
     private TimeSpan _sinceTick;
@@ -24,6 +25,9 @@ internal sealed class ClusterLiveness(ProbeConfiguration probe)
     private volatile bool _hasProbingStopped;
 
     public bool HasEvaluationStopped => _hasEvaluationStopped;
+
+    /// <summary>Whether the latest evaluation that an update has seen was successful.</summary>
+    public bool IsEvaluating { get; private set; }
 
     /// <summary>Describes what has stopped, or is null if the cluster is probed and evaluated.</summary>
     public string? Error => _hasEvaluationStopped ? "no evaluation has completed for over a minute"
@@ -41,12 +45,17 @@ internal sealed class ClusterLiveness(ProbeConfiguration probe)
         }
     }
 
+    public void OnEvaluationFailed() => Volatile.Write(ref _hasThrown, true);
+
     /// <summary>Records the progress since the previous call, and returns whether there was any.</summary>
     /// <param name="latest">The result of the latest successful evaluation.</param>
     /// <param name="elapsed">The time that counts as stalled if there was no progress.</param>
-    public bool Update(ClusterState latest, TimeSpan elapsed)
+    /// <param name="toleratesExceptions">Whether an evaluation that throws counts as progress.</param>
+    public bool Update(ClusterState latest, TimeSpan elapsed, bool toleratesExceptions)
     {
-        var hasEvaluated = _evaluatedAt != latest.Probes.TakenAt;
+        var (hasSucceeded, hasThrown) = (_evaluatedAt != latest.Probes.TakenAt, Interlocked.Exchange(ref _hasThrown, false));
+        var hasEvaluated = hasSucceeded || (hasThrown && toleratesExceptions);
+        IsEvaluating = !hasThrown && (hasSucceeded || IsEvaluating);
         var hasTicked = Interlocked.Exchange(ref _hasTicked, false);
         var isProbeExpected = latest.Probes.Operations.Count > 0; // The endpoints may support none of the operations.
         _evaluatedAt = latest.Probes.TakenAt;

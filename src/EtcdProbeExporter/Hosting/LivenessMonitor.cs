@@ -27,10 +27,13 @@ internal sealed partial class LivenessMonitor(
         // in any cluster is a deadlock instead.
         var elapsed = _hadProgress && pauses.IsBacklogged ? TimeSpan.Zero : CheckInterval;
         var clusters = getClusters();
+
+        // An exception is likely to return after a restart, and a restart loop would interrupt the monitoring of the other clusters.
+        var toleratesExceptions = clusters.Any(cluster => cluster.Liveness.IsEvaluating);
         _hadProgress = false;
         foreach (var cluster in clusters)
         {
-            _hadProgress |= cluster.UpdateLiveness(elapsed);
+            _hadProgress |= cluster.UpdateLiveness(elapsed, toleratesExceptions);
         }
 
         var stalled = clusters.FirstOrDefault(cluster => cluster.Liveness.Error is not null);

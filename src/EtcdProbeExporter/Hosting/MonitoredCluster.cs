@@ -79,9 +79,9 @@ internal sealed class MonitoredCluster : IDisposable
         : _predecessor?.Latest ?? (_latest!.State.Probes.IsExpired ? CreateEvaluationErrorReport() : _latest);
 
     /// <inheritdoc cref="ClusterLiveness.Update"/>
-    public bool UpdateLiveness(TimeSpan elapsed)
+    public bool UpdateLiveness(TimeSpan elapsed, bool toleratesExceptions)
     {
-        var hasProgress = Liveness.Update(Monitor.Latest, elapsed);
+        var hasProgress = Liveness.Update(Monitor.Latest, elapsed, toleratesExceptions);
 
         // A stuck timer thread looks like an endless pause, during which the state does not expire by itself.
         for (var cluster = this; cluster is not null; cluster = cluster._predecessor)
@@ -186,6 +186,7 @@ internal sealed class MonitoredCluster : IDisposable
             return; // The constructor is failing.
         }
 
+        Liveness.OnEvaluationFailed();
         Publish(() =>
         {
             _instruments.ClearState();

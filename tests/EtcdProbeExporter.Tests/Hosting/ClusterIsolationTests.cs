@@ -6,6 +6,7 @@ using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Metrics;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Hosting;
 
@@ -62,6 +63,27 @@ public sealed class ClusterIsolationTests : IDisposable
         await _cluster.Monitor.CheckAsync(_ => { }, default);
 
         (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*").And.ContainMatch("etcd_probe_endpoint_state*");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Evaluation_that_keeps_throwing_fails_the_liveness_check_unless_another_cluster_works(bool hasOtherCluster)
+    {
+        var otherContext = TestDependencies.CreateClusterContext(_context.Configuration with { Name = "other" });
+        using var other = new MonitoredCluster(otherContext, _metrics, new HistoryStore(_historyClock));
+        using var monitor = new LivenessMonitor(
+            () => hasOtherCluster ? [_cluster, other] : [_cluster], () => { }, _context.Pauses, _context.Errors, NullLogger.Instance);
+        _evaluationClock.FailsWallClock = true;
+
+        for (var elapsed = TimeSpan.Zero; elapsed.TotalSeconds < 70; elapsed += LivenessMonitor.CheckInterval)
+        {
+            await _cluster.Monitor.Awaiting(m => m.RunEvaluationAsync(default)).Should().ThrowAsync<NotSupportedException>();
+            await other.Monitor.RunEvaluationAsync(default);
+            monitor.Check();
+        }
+
+        _cluster.Liveness.Error.Should().Be(hasOtherCluster ? null : "no evaluation has completed for over a minute");
     }
 
     [Fact]
