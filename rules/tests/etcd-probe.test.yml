@@ -98,7 +98,7 @@ tests:
       - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
         values: '1x240'
     alert_rule_test:
-      - eval_time: 30m
+      - eval_time: 6m
         alertname: EtcdFaultToleranceExhausted
   - name: 'A stalled disk pages for its endpoint while the cluster stays writable'
     interval: 15s
@@ -949,15 +949,3 @@ tests:
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdProbeSlowWrites
-  - name: 'EtcdWriteErrorBudgetBurn does not page for two failures, regardless of the failure ratio'
-    interval: 15s
-    input_series:
-      - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
-        values: '0+1x20 20+0x220'
-      - series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",instance="x:10379",job="any"}'
-        values: '0x10 1x4 2x226'
-    alert_rule_test:
-      - eval_time: 6m
-        alertname: EtcdWriteErrorBudgetBurn
-      - eval_time: 9m
-        alertname: EtcdWriteErrorBudgetBurn

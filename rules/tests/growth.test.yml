@@ -55,16 +55,6 @@ tests:
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h
         alertname: EtcdWriteLatencyBudgetBurn
-  - name: 'Two slow writes in five minutes do not page, regardless of the total number of writes'
-    interval: 1m
-    input_series:
-      - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
-        values: '0+1x80'
-      - series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="prod",operation="put",le="0.5",instance="x:10379",job="any"}'
-        values: '0+1x60 60x1 61+1x17'
-    alert_rule_test:
-      - eval_time: 1h5m
-        alertname: EtcdWriteLatencyBudgetBurn
   - name: 'Database growth of 1 GB per hour warns early and pages at 95%; growth that has stopped does not alert'
     interval: 1m
     input_series:

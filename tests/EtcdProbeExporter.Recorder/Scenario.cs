@@ -1,0 +1,17 @@
+namespace EtcdProbeExporter.Recorder;
+
+/// <param name="Name">The name of the recording.</param>
+/// <param name="Duration">How long to record after the fault begins.</param>
+/// <param name="InjectAsync">Injects the fault.</param>
+internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun, Task> InjectAsync)
+{
+    public int Members { get; init; } = 3;
+
+    public IReadOnlyList<string> EtcdArguments { get; init; } = [];
+
+    /// <summary>Whether a client writes through each member every two seconds. Otherwise, only the probes write.</summary>
+    public bool HasClients { get; init; } = true;
+
+    /// <summary>Whether an additional exporter reaches the members through <see cref="ScenarioRun.Relays"/>.</summary>
+    public bool HasRelayedExporter { get; init; }
+}

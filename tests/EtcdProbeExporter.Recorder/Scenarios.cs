@@ -1,0 +1,98 @@
+using EtcdProbeExporter.Harness;
+
+namespace EtcdProbeExporter.Recorder;
+
+/// <summary>The scenarios of the paging scorecard. Their delays are the durations of faults, not waits for a condition.</summary>
+internal static class Scenarios
+{
+    private static readonly TimeSpan Hang = TimeSpan.FromHours(1);
+
+    public static IReadOnlyList<Scenario> All { get; } =
+    [
+        new("hung-follower-disk", Minutes(3), async run => await run.DelayFdatasyncAsync(await run.Etcd.GetFollowerAsync(), Hang)),
+        new("hung-leader-disk", Minutes(3), async run => await run.DelayFdatasyncAsync(await run.Etcd.WaitForLeaderAsync(), Hang)),
+        new("slow-disks", Minutes(4), async run =>
+        {
+            var leader = await run.Etcd.WaitForLeaderAsync();
+            await Task.WhenAll(run.Etcd.Members.Select(member => run.DelayFdatasyncAsync(member, Seconds(member == leader ? 8 : 1))));
+        }),
+        new("slow-follower-disk", Minutes(6), async run => await run.DelayFdatasyncAsync(await run.Etcd.GetFollowerAsync(), Seconds(1.2))),
+        new("stall-every-minute", Minutes(4), async run =>
+        {
+            var follower = await run.Etcd.GetFollowerAsync();
+            for (var i = 0; i < 4; i++)
+            {
+                await Task.WhenAll(SlowDownBrieflyAsync(follower), Task.Delay(Minutes(1)));
+            }
+        }),
+        new("two-frozen", Minutes(3), run => Task.WhenAll(run.Etcd.Members.Take(2).Select(member => member.FreezeAsync()))),
+        new("two-killed", Minutes(3), run => Task.WhenAll(run.Etcd.Members.Take(2).Select(member => member.KillAsync()))),
+        new("no-space", Minutes(2), run => BulkKeys.FillQuotaAsync(run.Etcd.Members[0]))
+        {
+            EtcdArguments = ["--quota-backend-bytes", "8388608"],
+        },
+        new("split-brain", Minutes(2), StartFollowerAsNewClusterAsync),
+
+        new("calm", Minutes(6), _ => Task.CompletedTask),
+        new("disk-hiccup", Minutes(6), async run => await SlowDownBrieflyAsync(await run.Etcd.GetFollowerAsync())) { HasClients = false },
+
+        // A backend commit makes two fdatasync calls.
+        new("commits-below-threshold", Minutes(6), run => Task.WhenAll(
+            run.Etcd.Members.Select(async member => run.Own(await member.DelayBackendFsyncAsync(Seconds(0.07)))))),
+        new("rolling-restart-of-three", Minutes(7), RestartEachAsLeaderAsync),
+        new("rolling-restart-of-five", Minutes(8), RestartEachAsLeaderAsync) { Members = 5 },
+        new("one-member-down", Minutes(6), async run => await (await run.Etcd.WaitForLeaderAsync()).KillAsync()),
+        new("defragmentation", Minutes(6), DefragmentFollowerAsync),
+        new("exporter-restart", Minutes(4), run => run.RestartFirstExporterAsync(downtime: Seconds(20))),
+        new("exporter-cut-off", Minutes(7), run => Task.WhenAll(run.Relays.Select(relay => relay.SetModeAsync(RelayMode.Silent))))
+        {
+            HasRelayedExporter = true,
+        },
+
+        // This healthy cluster is replayed next to each of the others, so it must last as long as the longest.
+        new("unrelated-cluster", Minutes(8), _ => Task.CompletedTask),
+    ];
+
+    private static async Task SlowDownBrieflyAsync(EtcdMember member)
+    {
+        await using var delay = await member.DelayFdatasyncAsync(Seconds(0.6));
+        await Task.Delay(Seconds(10));
+    }
+
+    /// <summary>Simulates a member that lost its data directory and was bootstrapped again on its own.</summary>
+    private static async Task StartFollowerAsNewClusterAsync(ScenarioRun run)
+    {
+        var member = await run.Etcd.GetFollowerAsync();
+        await member.KillAsync();
+        Directory.Delete(Path.Combine(run.Etcd.DataDirectory, member.Name), recursive: true);
+        member.ExtraArguments = ["--initial-cluster", $"{member.Name}=http://127.0.0.1:{member.PeerPort}"];
+        member.Start();
+    }
+
+    /// <summary>Restarts the members in the worst order: one election per member.</summary>
+    private static async Task RestartEachAsLeaderAsync(ScenarioRun run)
+    {
+        // A leader that stops hands over to the peer that has been connected the longest (etcd, longestConnected in
+        // server/etcdserver/util.go), which is one that has not been restarted yet.
+        for (var i = 0; i < run.Etcd.Members.Count; i++)
+        {
+            var leader = await run.Etcd.WaitForLeaderAsync();
+            await leader.StopAsync();
+            await Task.Delay(Seconds(10));
+            leader.Start();
+            await Task.Delay(Seconds(15));
+        }
+    }
+
+    /// <summary>The delayed rename locks the backend for as long as the defragmentation of a large database does.</summary>
+    private static async Task DefragmentFollowerAsync(ScenarioRun run)
+    {
+        var member = await run.Etcd.GetFollowerAsync();
+        await using var delay = await member.DelayRenamesAsync(Seconds(30));
+        await run.Etcd.EtcdctlAsync(["defrag", "--command-timeout", "2m"], member.Endpoint);
+    }
+
+    private static TimeSpan Minutes(int count) => TimeSpan.FromMinutes(count);
+
+    private static TimeSpan Seconds(double count) => TimeSpan.FromSeconds(count);
+}

@@ -1,0 +1,48 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests.Alerting;
+
+namespace EtcdProbeExporter.Recorder;
+
+/// <summary>Scrapes one target as Prometheus does: on a fixed schedule, with target labels, <c>up</c> and staleness markers.</summary>
+/// <param name="position">The position among the targets of its kind, which determines the offset of its scrapes.</param>
+internal sealed partial class ScrapeTarget(string name, string address, int position, string labels)
+{
+    private static readonly TimeSpan ScrapeTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Only the metrics that the rules use are recorded, to keep the files small.</summary>
+    private static readonly HashSet<string> RuleMetrics =
+        [.. RuleFiles.ReadAll().SelectMany(rule => Regex.Matches(rule.Expression, @"\w+").Select(word => word.Value))];
+
+    private readonly TimeSpan _offset = Recording.OffsetStep * (position % (int)(Recording.ScrapeInterval / Recording.OffsetStep));
+
+    public async Task<IReadOnlyList<RecordedSeries>> RecordAsync(TimeSpan duration)
+    {
+        var clock = Stopwatch.StartNew();
+        var scrapes = new List<Dictionary<string, string>>();
+        for (var due = _offset; due <= duration + _offset; due += Recording.ScrapeInterval)
+        {
+            await Task.Delay(TimeSpan.FromTicks(Math.Max(0, (due - clock.Elapsed).Ticks)));
+            scrapes.Add(Parse(await PlainHttp.TryGetAsync($"http://{address}/metrics", ScrapeTimeout)));
+        }
+
+        return [.. scrapes.SelectMany(scrape => scrape.Keys).Distinct()
+            .Select(series => new RecordedSeries(name, _offset, series, [.. scrapes.Select((_, i) => GetValue(series, i))]))];
+
+        string GetValue(string series, int i) =>
+            scrapes[i].GetValueOrDefault(series) ?? (i > 0 && scrapes[i - 1].ContainsKey(series) ? "stale" : "_");
+    }
+
+    private Dictionary<string, string> Parse(string? body) => SampleRegex().Matches(body ?? "")
+        .Where(sample => RuleMetrics.Contains(sample.Groups["metric"].Value))
+        .Select(sample => (
+            Series: $"{sample.Groups["metric"]}{{{labels}{(sample.Groups["labels"].Success ? "," : "")}{sample.Groups["labels"]}}}",
+            Value: Math.Round(double.Parse(sample.Groups["value"].ValueSpan, CultureInfo.InvariantCulture), 3)))
+        .Append((Series: $"up{{{labels}}}", Value: body is null ? 0 : 1))
+        .ToDictionary(sample => sample.Series, sample => sample.Value.ToString("0.###", CultureInfo.InvariantCulture));
+
+    [GeneratedRegex(@"^(?<metric>etcd_\w+)(?:\{(?<labels>.+)\})? (?<value>\S+)$", RegexOptions.Multiline)]
+    private static partial Regex SampleRegex();
+}
