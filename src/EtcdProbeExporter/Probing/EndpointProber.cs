@@ -122,13 +122,13 @@ internal sealed class EndpointProber : IDisposable
         }
     }
 
-    /// <summary>Runs a request of the cluster probe, on this endpoint's connection or on a new one that is closed afterward.</summary>
-    public Task<ProbeResult> SendAsync(ProbeOperation operation, bool useNewConnection, Func<EtcdClient, Task<ProbeResult>> call)
-    {
-        return useNewConnection ? Endpoint.Connection.UseSeparateConnectionAsync(SendOnAsync) : Endpoint.Connection.UseAsync(SendOnAsync);
-
-        Task<ProbeResult> SendOnAsync(EtcdClient client) => Endpoint.Requests.SendAndRecordAsync(operation, client, () => call(client));
-    }
+    /// <summary>
+    /// Runs a request of the cluster probe, on this endpoint's connection or on a new one that is closed afterward. New connections do not
+    /// count toward the endpoint's kind: only the fastest completes, so a gateway would appear to reach a single member.
+    /// </summary>
+    public Task<ProbeResult> SendAsync(ProbeOperation operation, bool useNewConnection, Func<EtcdClient, Task<ProbeResult>> call) =>
+        useNewConnection ? Endpoint.Connection.UseSeparateConnectionAsync(call)
+        : Endpoint.Connection.UseAsync(client => Endpoint.Requests.SendAndRecordAsync(operation, client, () => call(client)));
 
     public EndpointSnapshot GetSnapshot()
     {

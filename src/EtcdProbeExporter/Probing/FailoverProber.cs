@@ -196,17 +196,20 @@ internal sealed partial class FailoverProber
         var startedAt = _time.Now();
         using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var call = new HedgedCall<(EndpointProber Prober, bool IsFanOut), ProbeResult>(
-            (attempt, token) => attempt.IsFanOut
-                ? FanOutAsync(operation, attempt.Prober, token)
-                : SendAsync(operation, attempt.Prober, useNewConnection: false, token),
+        var order = OrderEndpoints(endpoints, tick.Number, e => GetLastFailure(e, operation) is not null, e => e.Endpoint.IsLearner)
+            .ToList();
+
+        // One fan-out is enough to reach every member, and more would only add load to a slow cluster.
+        var fanOutEndpoint = order.FindLast(e => ShouldFanOut(e, operation));
+        var call = new HedgedCall<EndpointProber, ProbeResult>(
+            (endpoint, token) => endpoint == fanOutEndpoint
+                ? SendWithFanOutAsync(operation, endpoint, token)
+                : SendAsync(operation, endpoint, useNewConnection: false, token),
             r => r.Succeeded,
             _time);
         try
         {
-            var order = OrderEndpoints(endpoints, tick.Number, e => GetLastFailure(e, operation) is not null, e => e.Endpoint.IsLearner);
-            var attempts = order.Select(e => (e, false)).Concat(order.Where(e => ShouldFanOut(e, operation)).Select(e => (e, true)));
-            if (await call.RunAsync(attempts, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not (({ } winner, _), { } success))
+            if (await call.RunAsync(order, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not ({ } winner, { } success))
             {
                 return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
             }
@@ -232,6 +235,19 @@ internal sealed partial class FailoverProber
         EndpointKind.Gateway => GetLastFailure(prober, operation) == FailureReason.Timeout,
         _ => false,
     };
+
+    /// <summary>Sends one request through a proxy or gateway, and fans out if it fails or is slow.</summary>
+    private async Task<ProbeResult> SendWithFanOutAsync(
+        ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
+    {
+        var call = new HedgedCall<bool, ProbeResult>(
+            (isFanOut, token) =>
+                isFanOut ? FanOutAsync(operation, prober, token) : SendAsync(operation, prober, useNewConnection: false, token),
+            r => r.Succeeded,
+            _time);
+        return (await call.RunAsync([false, true], GetHedgeDelay(_cluster.Probe.Timeout), cancellationToken))?.Result
+            ?? SelectMostInformativeFailure(call.Failures);
+    }
 
     /// <summary>Sends simultaneous requests through a proxy or gateway, and returns the first success.</summary>
     private async Task<ProbeResult> FanOutAsync(ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
