@@ -16,6 +16,10 @@ internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent r
     private readonly Dictionary<string, List<Incident>> _clusters = restored.IncidentLines.Where(writer.Owns).Select(line => line.Incident!)
         .GroupBy(i => i.Cluster).ToDictionary(g => g.Key, g => g.TakeLast(ClusterHistory.MaxIncidents).ToList());
 
+    /// <summary>Kept for a deleted file, because their writer may not return, as after a change of the listen port.</summary>
+    private readonly List<JournalLine> _closedByOthers =
+        [.. restored.IncidentLines.Where(line => !writer.Owns(line) && line.Incident!.Ended is not null)];
+
     private bool _isShared = !restored.IncidentLines.All(writer.Owns);
     private bool _isDue = true; // A process in a crash loop may never write enough to reach a checkpoint.
     private long? _fileLength; // After this exporter's latest write.
@@ -75,7 +79,7 @@ internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent r
     private void WriteCheckpoint(DateTimeOffset now, Queue<byte[]> output)
     {
         var own = _clusters.Values.SelectMany(c => c).Select(i => new JournalLine { At = now, Incident = i, Writer = writer.Id });
-        var others = _isShared ? readJournal().IncidentLines.Where(line => !writer.Owns(line)) : [];
+        var others = _isShared ? readJournal().IncidentLines.Where(line => !writer.Owns(line)).Concat(_closedByOthers) : [];
         var ranked = own.UnionBy(others, line => line.Incident!.Id).GroupBy(line => line.Incident!.Cluster)
             .SelectMany(c => c.OrderBy(line => line.Incident!.Ended is not null).ThenByDescending(line => line.Incident!.Began)
                 .Take(ClusterHistory.MaxIncidents).Index())

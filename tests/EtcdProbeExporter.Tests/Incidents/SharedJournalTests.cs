@@ -111,6 +111,26 @@ public sealed class SharedJournalTests : IDisposable
         ReadIncidents().Should().ContainSingle();
     }
 
+    [Fact]
+    public async Task Incident_from_before_a_port_change_is_repeated_after_the_file_is_deleted()
+    {
+        await using (var before = Start(new JournalWriter(10379, new()), "a"))
+        {
+            Record(before, TestClusters.HungLeader(), 5);
+            Record(before, TestClusters.Healthy(), 15);
+            await before.FlushAsync();
+        }
+
+        await using var after = Start(new JournalWriter(10380, new()), "a");
+        await after.FlushAsync();
+
+        File.Delete(JournalPath);
+        await after.FlushAsync();
+        await after.FlushAsync();
+
+        ReadIncidents().Should().ContainSingle().Which.Ended.Should().NotBeNull();
+    }
+
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     private IReadOnlyList<Incident> ReadIncidents() => JournalContent.Parse(RotatingFile.ReadLines(JournalPath)).Incidents;
