@@ -16,14 +16,14 @@ tests:
       - { series: 'etcd_probe_cluster_members{etcd_cluster="three-restarted",role="voter",job="any",instance="x"}', values: '3x40' }
       - { series: 'etcd_probe_cluster_raft_term{etcd_cluster="seven-restarted",job="any",instance="x"}', values: '2+1x7 9x22' }
       - { series: 'etcd_probe_cluster_members{etcd_cluster="seven-restarted",role="voter",job="any",instance="x"}', values: '7x40' }
-      - { series: 'etcd_probe_cluster_raft_term{etcd_cluster="ten-of-seven",job="any",instance="x"}', values: '2+1x10 12x19' }
-      - { series: 'etcd_probe_cluster_members{etcd_cluster="ten-of-seven",role="voter",job="any",instance="x"}', values: '7x40' }
+      - { series: 'etcd_probe_cluster_raft_term{etcd_cluster="twelve-of-seven",job="any",instance="x"}', values: '2+1x12 14x17' }
+      - { series: 'etcd_probe_cluster_members{etcd_cluster="twelve-of-seven",role="voter",job="any",instance="x"}', values: '7x40' }
     promql_expr_test:
       - expr: 'group by (etcd_cluster) (last_over_time(ALERTS{alertname="EtcdFrequentLeaderChanges",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 20m
         exp_samples:
           - { labels: '{etcd_cluster="repeated"}', value: 1 }
-          - { labels: '{etcd_cluster="ten-of-seven"}', value: 1 }
+          - { labels: '{etcd_cluster="twelve-of-seven"}', value: 1 }
           - { labels: '{etcd_cluster="unknown-size"}', value: 1 }
   - name: 'EtcdWriteErrorBudgetBurn, EtcdWriteLatencyBudgetBurn (critical): do not fire after the burn has ended'
     interval: 15s
