@@ -19,6 +19,11 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
     public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
 
+    /// <summary>
+    /// Whether no finding requires action and none would fire an alert if it lasted. Only then may a view say that there are no problems.
+    /// </summary>
+    public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, AlertsIfLasting: false });
+
     /// <summary>The memory to pass to the diagnosis of the next cluster state.</summary>
     public DisruptionMemory Memory { get; init; } = DisruptionMemory.None;
 
@@ -55,6 +60,10 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
 
     /// <summary>Returns the most severe fault of the endpoint, or null if it has none.</summary>
     public Finding? FindFault(EndpointHealth endpoint) => Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
+
+    /// <summary>Returns whether the endpoint's state is <c>healthy</c> although a finding reports it as slow or near a limit.</summary>
+    public bool IsDegraded(EndpointHealth endpoint) =>
+        endpoint.IsHealthy && Findings.Any(f => f.DegradedEndpoints.Contains(endpoint.Label));
 
     /// <summary>
     /// Returns each finding with the text and the step to display. The evidence is omitted for a consequence of another finding and for a

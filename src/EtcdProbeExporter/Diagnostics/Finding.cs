@@ -39,6 +39,15 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// </summary>
     public bool IsFault { get; init; }
 
+    /// <summary>
+    /// Whether this note describes a condition that fires its alert if it lasts. The cluster must then not be presented as healthy,
+    /// although no action is required yet.
+    /// </summary>
+    public bool AlertsIfLasting { get; init; }
+
+    /// <summary>The endpoints whose own latency or resource usage this finding reports as abnormal.</summary>
+    public IReadOnlyList<string> DegradedEndpoints { get; init; } = [];
+
     /// <summary>Returns this finding about an endpoint with another cause, and a summary that states it.</summary>
     public Finding WithCause(Cause cause, ClusterState state) => this with
     {

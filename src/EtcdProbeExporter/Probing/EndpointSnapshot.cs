@@ -68,6 +68,12 @@ internal sealed record EndpointSnapshot
     /// <summary>When the latest MemberList request was sent, if it got no response. Otherwise null.</summary>
     public Instant? MemberListUnresponsiveSince { get; init; }
 
+    /// <summary>The member's own measurements, or null if there is no current sample or the endpoint is not a single member.</summary>
+    public MemberMetricsSummary? Metrics { get; init; }
+
+    /// <summary>Why <see cref="Metrics"/> is null, or null if no fetch has failed.</summary>
+    public MemberMetricsError? MetricsError { get; init; }
+
     /// <summary>Storage samples from the member's own metrics, or null unless the member is stalled or has lost its leader.</summary>
     public StorageSamples? Storage { get; init; }
 
