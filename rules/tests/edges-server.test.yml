@@ -391,3 +391,33 @@ tests:
         eval_time: 20m
         exp_samples:
           - { labels: '{instance="a:2379"}', value: 1 }
+  - name: 'EtcdOpenFilesHigh: fires after a minute above 80% of the limit minus 150, only for etcd members, and resolves'
+    interval: 15s
+    input_series:
+      - { series: 'process_open_fds{instance="high:1",job="etcd",etcd_cluster="prod",etcd_member="m1"}', values: '30x3 700x11 30x20' }
+      - { series: 'process_max_fds{instance="high:1",job="etcd",etcd_cluster="prod",etcd_member="m1"}', values: '1024x40' }
+      - { series: 'etcd_server_has_leader{instance="high:1",job="etcd",etcd_cluster="prod",etcd_member="m1"}', values: '1x40' }
+      - { series: 'process_open_fds{instance="below:1",job="etcd"}', values: '699x40' }
+      - { series: 'process_max_fds{instance="below:1",job="etcd"}', values: '1024x40' }
+      - { series: 'etcd_server_has_leader{instance="below:1",job="etcd"}', values: '1x40' }
+      - { series: 'process_open_fds{instance="burst:1",job="etcd"}', values: '30x3 850x2 30x30' }
+      - { series: 'process_max_fds{instance="burst:1",job="etcd"}', values: '1024x40' }
+      - { series: 'etcd_server_has_leader{instance="burst:1",job="etcd"}', values: '1x40' }
+      - { series: 'process_open_fds{instance="other:1",job="etcd"}', values: '1000x40' }
+      - { series: 'process_max_fds{instance="other:1",job="etcd"}', values: '1024x40' }
+      - { series: 'process_open_fds{instance="below:1",job="node"}', values: '1000x40' }
+      - { series: 'process_max_fds{instance="below:1",job="node"}', values: '1024x40' }
+    alert_rule_test:
+      - eval_time: 1m45s
+        alertname: EtcdOpenFilesHigh
+      - eval_time: 2m
+        alertname: EtcdOpenFilesHigh
+        exp_alerts:
+          - exp_labels: { severity: warning, job: etcd, instance: 'high:1', etcd_cluster: prod, etcd_member: m1, node: high }
+            exp_annotations:
+              summary: "etcd member is running out of file descriptors."
+              description: "Member high:1 (m1, node high, cluster prod) is using 80.09% of the file descriptors available for client connections. It stops accepting new clients at about 100%. Do now: Find the client that holds the most connections to member m1: on node high, ss -tn lists them. Fix that client, or raise the member's open file limit."
+              runbook_url: "etcd-probe-exporter runbook EtcdOpenFilesHigh"
+              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+      - eval_time: 7m
+        alertname: EtcdOpenFilesHigh

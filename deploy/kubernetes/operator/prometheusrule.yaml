@@ -2101,6 +2101,37 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
+        # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
+        # etcd_server_has_leader selects the members.
+        - alert: EtcdOpenFilesHigh
+          expr: |-
+            process_open_fds / (process_max_fds - 150) > 0.8 and etcd_server_has_leader
+          for: 1m
+          keep_firing_for: 2m
+          labels:
+            severity: warning
+            namespace: kube-system
+            node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
+          annotations:
+            summary: etcd member is running out of file descriptors.
+            description: >-
+              Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+              {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) is using
+              {{ $value | humanizePercentage }} of the file descriptors available for client connections. It stops accepting new
+              clients at about 100%. Do now: Find the client that holds the most connections to member
+              {{ or $labels.etcd_member $labels.instance }}: on node
+              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}, ss -tn lists
+              them. Fix that client, or raise the member's open file limit.
+            runbook_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+              }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+              runbook EtcdOpenFilesHigh{{ end }}
+            dashboard_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The series is created on the first failure, which increase() cannot detect.
         - alert: EtcdSnapshotSendFailing
           expr: |-

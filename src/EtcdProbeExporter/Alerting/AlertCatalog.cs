@@ -59,6 +59,7 @@ internal static partial class AlertCatalog
     public static readonly Alert DiskStalled = Get("EtcdDiskStalled", "fsyncs");
     public static readonly Alert DiskSpaceLowPage = Get("EtcdDiskSpaceLow", "page");
     public static readonly Alert DiskSpaceLowTicket = Get("EtcdDiskSpaceLow", "ticket");
+    public static readonly Alert OpenFilesHigh = Get("EtcdOpenFilesHigh");
     public static readonly Alert ProbeStale = Get("EtcdProbeStale");
     public static readonly Alert ProbeInternalError = Get("EtcdProbeInternalError");
     public static readonly Alert ConfigRefused = Get("EtcdProbeConfigRefused");

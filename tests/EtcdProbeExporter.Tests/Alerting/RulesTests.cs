@@ -24,7 +24,7 @@ public sealed class RulesTests
         "EtcdWriteLatencyBudgetBurn", "EtcdDatabaseFillingUp", "EtcdDatabaseFragmented", "EtcdWatchersSlow", "EtcdSnapshotSendFailing",
             "EtcdVersionsDiffer", "EtcdLeaseFailing", "EtcdLargePacketsLost", "EtcdProbeConfigRefused", "EtcdBackupOld", "EtcdBackupSmall",
             "EtcdDatabaseGrowing", "EtcdWatchStarved", "EtcdProbeDiskSlow", "EtcdDiskSpaceLow", "EtcdProbeExporterIsolated",
-        "EtcdProbeShardMissing", "EtcdProbeShardsDisagree",
+        "EtcdProbeShardMissing", "EtcdProbeShardsDisagree", "EtcdOpenFilesHigh",
     ];
 
     [Fact]

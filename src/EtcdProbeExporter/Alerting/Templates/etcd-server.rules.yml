@@ -195,6 +195,25 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+      ## reservedInternalFDNum and LimitListener in etcd's server/embed/etcd.go.
+      # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
+      # etcd_server_has_leader selects the members.
+      - alert: EtcdOpenFilesHigh
+        expr: |-
+          process_open_fds / (process_max_fds - 150) > ${EtcdOpenFilesHigh.ticket} and etcd_server_has_leader
+        for: 1m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: warning
+          node: '${node}'
+        annotations:
+          summary: etcd member is running out of file descriptors.
+          description: >-
+            ${member} is using {{ $value | humanizePercentage }} of the file descriptors available for client connections. It stops accepting
+            new clients at about 100%.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-

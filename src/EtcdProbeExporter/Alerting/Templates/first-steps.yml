@@ -123,6 +123,8 @@ EtcdMemberListMismatch:
   otherwise: "Compare etcdctl member list with the exporter's endpoints. Correct the exporter's configuration, not the member list."
 EtcdNoLeader:
   otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
+EtcdOpenFilesHigh:
+  otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or raise the member's open file limit."
 EtcdPeerNetworkSlow:
   otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late."
 EtcdProbeBucketsMissing:

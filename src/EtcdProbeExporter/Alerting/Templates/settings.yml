@@ -253,6 +253,11 @@ EtcdWatchersSlow.pending_events:
   limits: at least 1
   help: Maximum number of events waiting to be sent to watchers.
 
+EtcdOpenFilesHigh.ticket:
+  share: 80%
+  limits: 1% to 99%
+  help: Open file descriptors that trigger the warning, as a fraction of the member's limit minus the 150 that etcd reserves.
+
 EtcdDatabaseQuotaLow.ticket:
   share: 80%
   limits: 1% to 99%
