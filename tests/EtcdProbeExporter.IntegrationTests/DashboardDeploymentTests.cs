@@ -28,7 +28,7 @@ public sealed class DashboardDeploymentTests
     private static readonly List<(string Panel, string Expression)> Queries =
     [
         .. Dashboards.All.SelectMany(dashboard => dashboard.Queries).Select(query => (query.Panel, query.Expression))
-            .Where(query => Regex.IsMatch(query.Expression, @"\b(etcd_probe_|process_(?!open_fds))")),
+            .Where(query => Regex.IsMatch(query.Expression, @"\b(etcd_probe_|process_(?!(open|max)_fds))")),
     ];
 
     private static readonly List<string> Annotations = [.. Dashboards.All.SelectMany(dashboard => dashboard.AnnotationQueries)];
