@@ -845,6 +845,8 @@ spec:
         # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
         # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
         # inhibits it.
+        # An in-flight put counts on an endpoint that is slow because of its latency alone, but not on one that is slow because probes timed out
+        # or were skipped. The offset bridges the time from the first timeout of a stall until the exporter reports the stall.
         - alert: EtcdEndpointWriteStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -873,7 +875,13 @@ spec:
                       and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get_local"} == 1
                       and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="get_local"} < 3
                       and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
-                      and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
+                      and on (job, instance, etcd_cluster, etcd_endpoint) (
+                        etcd_probe_endpoint_state{state="healthy"} == 1
+                          or etcd_probe_endpoint_state{state="slow"} == 1
+                            and on (job, instance, etcd_cluster, etcd_endpoint)
+                              max by (job, instance, etcd_cluster, etcd_endpoint) (increase(etcd_probe_failures_total{operation!="watch",reason="timeout"}[1m] offset 15s)) == 0
+                            and on (job, instance, etcd_cluster, etcd_endpoint) max by (job, instance, etcd_cluster, etcd_endpoint) (increase(etcd_probe_skipped_total{reason="in_flight"}[1m])) < 3
+                      )
                   )
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
                 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="put"}
@@ -1667,7 +1675,7 @@ spec:
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 unless on (job, instance, etcd_cluster, etcd_endpoint) (
                   (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
-                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state=~"healthy|slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 )
             )
               or min by (etcd_cluster) (
@@ -1707,7 +1715,7 @@ spec:
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 unless on (job, instance, etcd_cluster, etcd_endpoint) (
                   (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
-                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state=~"healthy|slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 )
             )
               or min by (etcd_cluster) (

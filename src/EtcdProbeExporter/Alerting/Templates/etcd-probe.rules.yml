@@ -391,6 +391,8 @@ groups:
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
       # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
       # inhibits it.
+      # An in-flight put counts on an endpoint that is slow because of its latency alone, but not on one that is slow because probes timed out
+      # or were skipped. The offset bridges the time from the first timeout of a stall until the exporter reports the stall.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
@@ -419,7 +421,13 @@ groups:
                     and on (${series_labels}) etcd_probe_success{operation="get_local"} == 1
                     and on (${series_labels}) etcd_probe_in_flight_seconds{operation="get_local"} < ${EtcdEndpointWriteStalled.in_flight}
                     and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
-                    and on (${series_labels}) etcd_probe_endpoint_state{state="healthy"} == 1
+                    and on (${series_labels}) (
+                      etcd_probe_endpoint_state{state="healthy"} == 1
+                        or etcd_probe_endpoint_state{state="slow"} == 1
+                          and on (${series_labels})
+                            max by (${series_labels}) (increase(etcd_probe_failures_total{operation!="watch",reason="timeout"}[1m] offset 15s)) == 0
+                          and on (${series_labels}) max by (${series_labels}) (increase(etcd_probe_skipped_total{reason="in_flight"}[1m])) < 3
+                    )
                 )
             ) ${join_member}
               ${unless_working}{operation="put"}

@@ -100,7 +100,7 @@ unless_working: unless on (${series_labels}) instance:etcd_probe_failure_isolate
 unless_certificate_outdated: |-
   unless on (${series_labels}) (
                   (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) ${join_upkeep_member}
-                    and on (${alert_labels}) (etcd_probe_endpoint_state{state="healthy"} == 1) ${join_upkeep_member}
+                    and on (${alert_labels}) (etcd_probe_endpoint_state{state=~"healthy|slow"} == 1) ${join_upkeep_member}
                 )
 
 # The subject of a description about an endpoint.
