@@ -17,6 +17,7 @@ internal sealed record FaultInjectionOptions
     public const string Usage = """
         usage: ./eng/fault-injection.sh --minutes N --seed S [OPTION...]   run trials for N minutes
                ./eng/fault-injection.sh --trial K --seed S [OPTION...]     replay trial K of seed S
+               ./eng/fault-injection.sh --agreement --seed S [OPTION...]   compare the views with the alerts, once for each fault
                ./eng/fault-injection.sh --write    regenerate the figures in docs/accuracy.md from artifacts/fault-injection
                ./eng/fault-injection.sh --list     list the faults and any missing prerequisites
 
@@ -59,6 +60,11 @@ internal sealed record FaultInjectionOptions
     /// <summary>Whether to run the automated remediation test.</summary>
     public bool IsRemediation { get; private init; }
 
+    /// <summary>Whether to inject each fault once, alone, and check that the views agree with the alerts.</summary>
+    public bool IsAgreement { get; private init; }
+
+    public bool RunsTrials => Minutes > 0 || TrialNumber is not null || IsAgreement;
+
     public bool WritesReport { get; private init; }
 
     public bool ListsFaults { get; private init; }
@@ -69,6 +75,7 @@ internal sealed record FaultInjectionOptions
     /// <summary>The arguments that affect trial generation, other than the seed and the available releases.</summary>
     public string GeneratorArguments => string.Concat(
         Faults.Count > 0 ? $" --faults '{string.Join(',', Faults)}'" : "",
+        IsAgreement ? " --agreement" : "",
         IsQuick ? " --quick" : "",
         SkipsHeavyFaults ? " --no-heavy" : "",
         IsAlertingEnabled ? "" : " --no-alerts");
@@ -141,6 +148,9 @@ internal sealed record FaultInjectionOptions
                 case "--remediation":
                     options = options with { IsRemediation = true };
                     break;
+                case "--agreement":
+                    options = options with { IsAgreement = true };
+                    break;
                 case "--write":
                     options = options with { WritesReport = true };
                     break;
@@ -154,10 +164,11 @@ internal sealed record FaultInjectionOptions
             }
         }
 
-        var runsTrials = hasMinutes || options.TrialNumber is not null;
-        return runsTrials && !hasSeed ? (null, "--seed is required")
+        return options.RunsTrials && !hasSeed ? (null, "--seed is required")
+            : options.IsAgreement && (hasMinutes || options.IsRemediation || !options.IsAlertingEnabled)
+                ? (null, "--agreement cannot be combined with --minutes, --remediation or --no-alerts")
             : hasMinutes && options.TrialNumber is not null ? (null, "--minutes and --trial are mutually exclusive")
-            : !runsTrials && !options.WritesReport && !options.ListsFaults ? (null, "--minutes or --trial is required")
+            : !options.RunsTrials && !options.WritesReport && !options.ListsFaults ? (null, "--minutes or --trial is required")
             : (options, null);
     }
 

@@ -27,6 +27,17 @@ internal static class FaultInjectionRunner
         var generator = new TrialGenerator(faults, releases, alerting);
         var runInfo = new RunInfo(await GetRevisionAsync(), releases, options.GeneratorArguments);
         var progress = new ProgressReporter(options);
+        if (options.IsAgreement)
+        {
+            // These trials are not random, so like replays, they do not count toward the published figures.
+            foreach (var number in options.TrialNumber is { } only ? [only] : Enumerable.Range(0, faults.Count))
+            {
+                progress.Add(await RunTrialAsync(generator.CreateAgreementPlan(options.Seed, number), runInfo), isReplay: true);
+            }
+
+            return progress.PrintSummary();
+        }
+
         if (options.TrialNumber is { } trialNumber)
         {
             progress.Add(await RunTrialAsync(generator.CreatePlan(options.Seed, trialNumber), runInfo), isReplay: true);

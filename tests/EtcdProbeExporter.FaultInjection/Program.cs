@@ -39,7 +39,7 @@ if (options.Minutes > 0 && machineLock is null)
     return 2;
 }
 
-var passed = !(options.Minutes > 0 || options.TrialNumber is not null)
+var passed = !options.RunsTrials
     || await (options.IsRemediation ? RemediationRunner.RunAsync(options) : FaultInjectionRunner.RunAsync(options));
 if (options.WritesReport)
 {

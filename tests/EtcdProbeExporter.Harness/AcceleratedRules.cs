@@ -38,9 +38,12 @@ internal static partial class AcceleratedRules
             m.Groups[1].Value + Divide(m.Groups[2].Value, DefaultFactor))
         .Replace("http://127.0.0.1:9099", receiverUrl, StringComparison.Ordinal);
 
-    public static string Accelerate(string rules, TimeSpan minDuration, int factor)
+    public static string Accelerate(string rules, TimeSpan minDuration, int factor) =>
+        DivideDurations(HeartbeatAlertRegex().Replace(rules, ""), minDuration, factor);
+
+    /// <summary>Accelerates the rules without removing any.</summary>
+    public static string DivideDurations(string rules, TimeSpan minDuration, int factor)
     {
-        rules = HeartbeatAlertRegex().Replace(rules, "");
         var accelerated = ForRegex().Replace(rules, m => m.Groups[1].Value + Divide(m.Groups[2].Value, factor, minDuration));
         accelerated = minDuration > TimeSpan.Zero ? accelerated
             : OffsetRegex().Replace(accelerated, m => m.Groups[1].Value + Divide(m.Groups[2].Value, factor));

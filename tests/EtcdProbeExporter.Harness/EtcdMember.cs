@@ -28,6 +28,9 @@ internal sealed class EtcdMember(
     /// <summary>Additional arguments for the next start.</summary>
     public IReadOnlyList<string> ExtraArguments { get; set; } = [];
 
+    /// <summary>The open file limit for the next start, or null to inherit it. etcd derives its connection limit at startup.</summary>
+    public int? OpenFileLimit { get; set; }
+
     /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint => string.Create(CultureInfo.InvariantCulture, $"{Host}:{clientPort}");
 
@@ -44,12 +47,25 @@ internal sealed class EtcdMember(
     private RunningProcess Process => _process ?? throw new InvalidOperationException($"{name} is not running");
 
     // etcd 3.4 refuses to start on arm64 unless ETCD_UNSUPPORTED_ARCH is set.
-    public void Start(IReadOnlyDictionary<string, string>? environment = null) => _process = RunningProcess.Start(
-        Namespace is null ? Release.Etcd : Tools.Find("ip")!,
-        Namespace is null ? [.. arguments, .. ExtraArguments] : ["netns", "exec", Namespace, Release.Etcd, .. arguments, .. ExtraArguments],
-        RuntimeInformation.OSArchitecture == Architecture.Arm64
-            ? new Dictionary<string, string>(environment ?? new Dictionary<string, string>()) { ["ETCD_UNSUPPORTED_ARCH"] = "arm64" }
-            : environment);
+    public void Start(IReadOnlyDictionary<string, string>? environment = null)
+    {
+        // Both wrappers call exec, so the process ID is that of etcd.
+        string[] command =
+        [
+            .. Namespace is null ? (string[])[] : [Tools.Find("ip")!, "netns", "exec", Namespace],
+            .. OpenFileLimit is { } limit ? ["prlimit", FormattableString.Invariant($"--nofile={limit}")] : (string[])[],
+            Release.Etcd, .. arguments, .. ExtraArguments,
+        ];
+        _process = RunningProcess.Start(
+            command[0],
+            command[1..],
+            RuntimeInformation.OSArchitecture == Architecture.Arm64
+                ? new Dictionary<string, string>(environment ?? new Dictionary<string, string>()) { ["ETCD_UNSUPPORTED_ARCH"] = "arm64" }
+                : environment);
+    }
+
+    /// <summary>Limits the member's CPU time until the result is disposed.</summary>
+    public Task<IAsyncDisposable> LimitCpuAsync(int millicores) => CpuLimit.StartAsync(Process.Id, millicores);
 
     /// <summary>
     /// Sends SIGSTOP and waits until every thread has stopped. The kernel still accepts connections, but the member does not respond.

@@ -37,11 +37,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
         int? listenPort = null)
     {
         var port = listenPort ?? Ports.Next();
-        string[] command = [.. Command, .. arguments, "--web.listen-address", $"127.0.0.1:{port}"];
-        string[] fullCommand = hostsFile is null
-            ? command
-            : ["unshare", "-m", "sh", "-c", "mount --bind \"$0\" /etc/hosts && exec \"$@\"", hostsFile, .. command];
-        var process = RunningProcess.Start(fullCommand[0], fullCommand[1..], environment);
+        var process = StartProcess([.. arguments, "--web.listen-address", $"127.0.0.1:{port}"], environment, hostsFile);
         var exporter = new ExporterProcess(process, port);
         try
         {
@@ -54,6 +50,16 @@ internal sealed class ExporterProcess : IAsyncDisposable
             await exporter.DisposeAsync();
             throw new InvalidOperationException($"{e.Message}\n{log}", e);
         }
+    }
+
+    /// <summary>Starts the binary without waiting for it. The hosts file, if any, is mounted over /etc/hosts.</summary>
+    public static RunningProcess StartProcess(
+        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hostsFile = null)
+    {
+        string[] command = hostsFile is null
+            ? [.. Command, .. arguments]
+            : ["unshare", "-m", "sh", "-c", "mount --bind \"$0\" /etc/hosts && exec \"$@\"", hostsFile, .. Command, .. arguments];
+        return RunningProcess.Start(command[0], command[1..], environment);
     }
 
     /// <summary>Runs the exporter until it exits. Use this for subcommands and invalid configurations.</summary>

@@ -87,6 +87,8 @@ internal sealed class RunningProcess : IAsyncDisposable
         await _process.WaitForExitAsync(cancellation.Token);
     }
 
+    public Task WaitForExitAsync(CancellationToken cancellationToken) => _process.WaitForExitAsync(cancellationToken);
+
     /// <summary>Stops or resumes reading stderr. When reading is stopped, the pipe is full by the time this method returns.</summary>
     public async Task SetStderrReadingAsync(bool enabled)
     {

@@ -90,6 +90,13 @@ internal sealed class NamespaceNetwork : IAsyncDisposable
     public static Task RestoreAsync(string memberNamespace) =>
         RunIpAsync("netns", "exec", memberNamespace, Tools.Find("nft")!, "delete", "table", "inet", "fault");
 
+    /// <summary>Limits the bandwidth from the peers to a member. The rate is in tc's notation, such as 2mbit.</summary>
+    public Task LimitInboundPeerBandwidthAsync(string memberNamespace, string rate) =>
+        BandwidthLimit.AddAsync(BridgeNamespace, GetBridgePort(memberNamespace), rate);
+
+    public Task RemoveBandwidthLimitAsync(string memberNamespace) =>
+        BandwidthLimit.RemoveAsync(BridgeNamespace, GetBridgePort(memberNamespace));
+
     public async ValueTask DisposeAsync()
     {
         foreach (var name in _namespaces)
@@ -116,6 +123,8 @@ internal sealed class NamespaceNetwork : IAsyncDisposable
 
         throw new InvalidOperationException("all networks from 10.200.0.0/16 to 10.254.0.0/16 are in use");
     }
+
+    private string GetBridgePort(string memberNamespace) => $"{Prefix}p{_namespaces.IndexOf(memberNamespace) - 1}";
 
     private string GetSubnet(int number) =>
         string.Create(CultureInfo.InvariantCulture, $"10.{AddressRange.Value.SecondOctet}.{((_instance * MaxMembers) + number) % 256}");

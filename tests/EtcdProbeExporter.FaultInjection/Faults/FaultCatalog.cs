@@ -8,7 +8,7 @@ internal static class FaultCatalog
     public static IReadOnlyList<Fault> All { get; } =
     [
         .. ProcessFaults.All, .. DiskFaults.All, .. NetworkFaults.All, .. ClientPathFaults.All, .. DataFaults.All, .. MembershipFaults.All,
-        .. CredentialFaults.All, .. ExporterFaults.All,
+        .. CredentialFaults.All, .. ExporterFaults.All, .. DegradationFaults.All,
     ];
 
     /// <summary>Returns the reason that a fault cannot be injected on this machine, or null if it can.</summary>

@@ -53,6 +53,9 @@ internal enum FaultLocation
     /// <summary>The exporter's user name and password.</summary>
     Credentials,
 
+    /// <summary>The member lacks CPU or file descriptors. A new process is affected too.</summary>
+    ResourceLimit,
+
     /// <summary>Nothing is broken. A long-running maintenance operation is in progress on the member.</summary>
     Maintenance,
 }

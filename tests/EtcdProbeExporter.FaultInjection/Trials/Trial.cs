@@ -76,7 +76,7 @@ internal sealed class Trial(TrialPlan plan, RunInfo runInfo)
         await using var alerting = plan.HasAlerting
             ? await TrialAlertingStack.StartAsync(fixture.Context.Exporter.Process.Port, plan)
             : null;
-        await InjectAndRepairAsync(fixture);
+        var comparisons = await InjectAndCompareAsync(fixture);
         var problems = new List<string>(
             await CounterChecker.CheckAsync(fixture.Context.Exporter, fixture.Clock, plan.Interval, fixture.HostLag.Total));
         var incidents = ReportedIncident.ParseAll(await fixture.Context.Exporter.GetStringAsync("/api/v1/incidents"), fixture.Clock);
@@ -87,7 +87,7 @@ internal sealed class Trial(TrialPlan plan, RunInfo runInfo)
         }
 
         await fixture.Client.DisposeAsync();
-        return new TrialEvaluator(plan, fixture, alerting)
+        return new TrialEvaluator(plan, fixture, alerting, comparisons)
             .Evaluate(result with { DurationSeconds = fixture.Clock.Now.TotalSeconds, SkippedFaults = fixture.SkippedFaults }, problems,
                 incidents);
     }
@@ -95,13 +95,23 @@ internal sealed class Trial(TrialPlan plan, RunInfo runInfo)
     private static IEnumerable<ScrapedExporter> GetExporters(FaultContext context) =>
         context.SecondExporter is { } second ? [context.Exporter, second] : [context.Exporter];
 
-    private async Task InjectAndRepairAsync(TrialFixture fixture)
+    private async Task<IReadOnlyList<AlertComparison>> InjectAndCompareAsync(TrialFixture fixture)
+    {
+        await using var agreement = plan.ChecksAgreement
+            ? await AgreementRecorder.StartAsync(fixture.Context.Exporter.Process.Port, fixture.StartCheck, () => fixture.Clock.Now)
+            : null;
+        await InjectAndRepairAsync(fixture, agreement);
+        return agreement?.Compare(plan.AgreementDeadline) ?? [];
+    }
+
+    private async Task InjectAndRepairAsync(TrialFixture fixture, AgreementRecorder? agreement)
     {
         await fixture.WaitUntilHealthyAsync("at the start");
         await fixture.WarmUpAsync();
         var repairs = new List<RepairAction>();
         foreach (var fault in plan.Faults)
         {
+            agreement?.BeginFault();
             var repair = await fixture.InjectAsync(fault);
             if (plan.IsConcurrent)
             {
@@ -111,6 +121,7 @@ internal sealed class Trial(TrialPlan plan, RunInfo runInfo)
             }
 
             await Task.Delay(plan.GetDuration(fault));
+            agreement?.EndFault();
             await RepairAsync(fixture, repair, fault.Fault.Name);
             await fixture.WaitUntilHealthyAsync($"after {fault.Fault.Name}");
         }
@@ -118,6 +129,7 @@ internal sealed class Trial(TrialPlan plan, RunInfo runInfo)
         if (plan.IsConcurrent)
         {
             await Task.Delay(plan.ConcurrentDuration);
+            agreement?.EndFault();
             foreach (var repair in Enumerable.Reverse(repairs))
             {
                 await RepairAsync(fixture, repair, "one of the concurrent faults");

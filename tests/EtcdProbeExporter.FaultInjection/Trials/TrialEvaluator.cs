@@ -1,11 +1,13 @@
 using System.Globalization;
 using EtcdProbeExporter.FaultInjection.Exporters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
+using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.FaultInjection.Trials;
 
 /// <summary>Runs all checkers on a finished trial and builds its result and evidence.</summary>
-internal sealed class TrialEvaluator(TrialPlan plan, TrialFixture fixture, TrialAlertingStack? alerting)
+internal sealed class TrialEvaluator(
+    TrialPlan plan, TrialFixture fixture, TrialAlertingStack? alerting, IReadOnlyList<AlertComparison> comparisons)
 {
     /// <summary>The total host lag above which etcd may record slow commits.</summary>
     private static readonly TimeSpan HostLagThreshold = TimeSpan.FromSeconds(0.5);
@@ -42,6 +44,7 @@ internal sealed class TrialEvaluator(TrialPlan plan, TrialFixture fixture, Trial
             misclassifications.AddRange(alertChecker.Check(alerting.Pages, alerting.Tickets));
         }
 
+        misclassifications.AddRange(comparisons.Where(c => c.Disagrees).Select(c => $"agreement: {c}"));
         var evaluated = result with
         {
             Misclassifications = misclassifications,
@@ -96,5 +99,6 @@ internal sealed class TrialEvaluator(TrialPlan plan, TrialFixture fixture, Trial
                 + $"{c.RepairStartedAt.TotalSeconds:0.0}/{c.EndedAt.TotalSeconds:0.0}  {c.Endpoint} "
                 + $"{c.FaultName}: {string.Join('|', c.States)}"))),
         ("incidents", incidents.Select(i => FormattableString.Invariant($"{i.Since.TotalSeconds,7:0.0}  {i.Endpoint}: {i.Summary}"))),
+        ("agreement", comparisons.Select(c => c.ToString())),
         ("alerts", [.. (alerting?.Pages ?? []).Select(p => "page " + p), .. (alerting?.Tickets ?? []).Select(t => "ticket " + t)]));
 }

@@ -105,6 +105,10 @@ internal sealed partial class TrialFixture : IAsyncDisposable
         }
     }
 
+    /// <summary>Starts the <c>check</c> subcommand with the exporter's configuration and environment.</summary>
+    public RunningProcess StartCheck() =>
+        ExporterProcess.StartProcess(["check", "--config.file", _configuration.Path], Context.ExporterEnvironment, Context.HostsFile);
+
     public async ValueTask DisposeAsync()
     {
         if (Context.Exporter is { } exporter)

@@ -55,6 +55,22 @@ internal sealed class TrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<
             // A member has at most one fault at a time.
             IsConcurrent = random.Next(2) == 0 && chosen.Count > 1 && cluster.MemberCount >= chosen.Count,
             HasAlerting = alerts,
+            ChecksAgreement = alerts,
+        };
+    }
+
+    /// <summary>Returns a plan that holds only the fault with the given index, and checks that the views agree with the alerts.</summary>
+    public TrialPlan CreateAgreementPlan(int seed, int number)
+    {
+        var random = new Random(unchecked((seed * 1_000_003) + number));
+        var fault = faults[number % faults.Count];
+        var duration = fault.MinAlertingDuration > AlertingDuration ? fault.MinAlertingDuration : AlertingDuration;
+        var cluster = CreateClusterPlan([fault with { MinMembers = Math.Max(3, fault.MinMembers) }], random);
+        return new TrialPlan(seed, number, cluster, [new PlannedFault(fault, (TargetRole)random.Next(3), random.Next(), duration)])
+        {
+            Interval = TimeSpan.FromSeconds(1),
+            Timeout = TimeSpan.FromSeconds(3),
+            ChecksAgreement = true,
         };
     }
 
@@ -96,7 +112,8 @@ internal sealed class TrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<
     {
         var applicable = new Dictionary<DeploymentQuirks, bool>
         {
-            [DeploymentQuirks.NoFsync] = !cluster.Releases.Contains("3.4") && !chosen.Exists(DiskFaults.All.Contains),
+            [DeploymentQuirks.NoFsync] = !cluster.Releases.Contains("3.4") && !chosen.Exists(DiskFaults.All.Contains)
+                && !chosen.Exists(DegradationFaults.All.Contains),
             [DeploymentQuirks.NoQuota] = !chosen.SelectMany(f => f.EtcdArguments).Any(a => a.Contains("quota", StringComparison.Ordinal)),
             [DeploymentQuirks.IssuingCa] = cluster.Security == SecurityMode.Tls,
             [DeploymentQuirks.AdvertisesLocalhost] = cluster is { Security: SecurityMode.Plain, UsesNamespaces: false }

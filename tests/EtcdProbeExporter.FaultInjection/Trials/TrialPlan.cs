@@ -27,8 +27,14 @@ internal sealed record TrialPlan(int Seed, int TrialNumber, ClusterPlan Cluster,
     /// <summary>Whether the trial runs Prometheus and Alertmanager with the shipped rules.</summary>
     public bool HasAlerting { get; init; }
 
+    /// <summary>Whether the trial compares the status page, its JSON and <c>check</c> with the conditions of the alerts.</summary>
+    public bool ChecksAgreement { get; init; }
+
     /// <summary>The time within which the exporter must report a change.</summary>
     public TimeSpan Deadline => Timeout + (2 * Interval) + TimeSpan.FromSeconds(1);
+
+    /// <summary>The time within which the views must show an alert's condition. It allows for two samples of a member's metrics.</summary>
+    public TimeSpan AgreementDeadline => Deadline + TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// The factor by which the durations in the rules are divided. It is lower at the default interval, where a five-minute range would

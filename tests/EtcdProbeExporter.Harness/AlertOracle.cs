@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Tests;
+
+namespace EtcdProbeExporter.Harness;
+
+/// <summary>
+/// Reports which alert conditions hold, without consulting the exporter's diagnosis. A real Prometheus scrapes the exporter and the members
+/// and evaluates the shipped rules, accelerated and without <c>keep_firing_for</c>. A pending alert counts like a firing one.
+/// </summary>
+internal sealed partial class AlertOracle : IAsyncDisposable
+{
+    /// <summary>How long a single event can keep a condition true. This exceeds a five-minute range after acceleration.</summary>
+    public static readonly TimeSpan Memory = (TimeSpan.FromMinutes(5) / AcceleratedRules.DefaultFactor) + TimeSpan.FromSeconds(3);
+
+    /// <summary>
+    /// The budget alerts describe past hours rather than a current condition. EtcdProbeSlowWrites has its nine-minute wait in the
+    /// expression and is not pending meanwhile, so its recorded ratio stands in for it.
+    /// </summary>
+    private const string Query = """
+        group by (alertname) (ALERTS{alertname!~"EtcdProbeWatchdog|EtcdWrite(Error|Latency)BudgetBurn"})
+          or label_replace(group(etcd_endpoint:etcd_probe_put_slow:ratio5m > 0.5), "alertname", "EtcdProbeSlowWrites", "", "")
+        """;
+
+    private readonly DirectoryInfo _directory;
+    private readonly PrometheusProcess _prometheus;
+
+    private AlertOracle(DirectoryInfo directory, PrometheusProcess prometheus) => (_directory, _prometheus) = (directory, prometheus);
+
+    /// <summary>Starts Prometheus and waits until it evaluates the rules.</summary>
+    public static async Task<AlertOracle> StartAsync(int exporterPort)
+    {
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-oracle-");
+        foreach (var file in Directory.GetFiles(Path.Combine(Repository.Root, "rules"), "*.rules.yml"))
+        {
+            var rules = Adapt(await File.ReadAllTextAsync(file));
+            await File.WriteAllTextAsync(Path.Combine(directory.FullName, Path.GetFileName(file)), rules);
+        }
+
+        // A starved member needs more than a second to serve its metrics.
+        var oracle = new AlertOracle(directory, await PrometheusProcess.StartAsync($$"""
+            global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
+            rule_files: ['{{directory.FullName}}/*.rules.yml']
+            scrape_configs:
+              - job_name: probes
+                static_configs: [{ targets: ['127.0.0.1:{{exporterPort}}'] }]
+              - job_name: members
+                scrape_interval: 2s
+                scrape_timeout: 2s
+                http_sd_configs: [{ url: 'http://127.0.0.1:{{exporterPort}}/sd/etcd', refresh_interval: 1s }]
+            """));
+        try
+        {
+            await Condition.EventuallyAsync(
+                () => oracle._prometheus.QueryAsync("ALERTS{alertname='EtcdProbeWatchdog'} and on () up{job='members'}"),
+                series => series.Count > 0,
+                TimeSpan.FromSeconds(60),
+                "Prometheus evaluates the rules and has discovered the members");
+            return oracle;
+        }
+        catch
+        {
+            await oracle.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Returns the names of the alerts whose conditions hold. Throws if Prometheus does not respond.</summary>
+    public Task<IReadOnlyList<string>> GetActiveAlertsAsync() => _prometheus.QueryLabelValuesAsync(Query, "alertname");
+
+    public async ValueTask DisposeAsync()
+    {
+        await _prometheus.DisposeAsync();
+        _directory.Delete(recursive: true);
+    }
+
+    // etcd records the RTT of a healthy peer only every 30 s (server/etcdserver/api/rafthttp/probing_status.go), so that range is longer.
+    private static string Adapt(string rules) => PeerRttRangeRegex().Replace(
+        AcceleratedRules.DivideDurations(KeepFiringRegex().Replace(rules, ""), TimeSpan.Zero, AcceleratedRules.DefaultFactor), "[35s]");
+
+    [GeneratedRegex(@"^ +keep_firing_for: .*\n", RegexOptions.Multiline)]
+    private static partial Regex KeepFiringRegex();
+
+    [GeneratedRegex(@"(?<=etcd_network_peer_round_trip_time_seconds_\w+)\[\w+\]")]
+    private static partial Regex PeerRttRangeRegex();
+}
