@@ -56,6 +56,13 @@ internal static partial class AlertCatalog
     public static readonly Alert BackupOld = Get("EtcdBackupOld");
     public static readonly Alert BackupSmall = Get("EtcdBackupSmall");
     public static readonly Alert WalFsyncSlowTicket = Get("EtcdWalFsyncSlow", "ticket");
+    public static readonly Alert BackendCommitSlowTicket = Get("EtcdBackendCommitSlow", "ticket");
+    public static readonly Alert PeerNetworkSlow = Get("EtcdPeerNetworkSlow");
+    public static readonly Alert HeartbeatsLate = Get("EtcdHeartbeatsLate");
+    public static readonly Alert SnapshotSendFailing = Get("EtcdSnapshotSendFailing");
+    public static readonly Alert WatchersSlow = Get("EtcdWatchersSlow");
+    public static readonly Alert FrequentLeaderChanges = Get("EtcdFrequentLeaderChanges");
+    public static readonly Alert DatabaseFragmented = Get("EtcdDatabaseFragmented");
     public static readonly Alert DiskStalled = Get("EtcdDiskStalled", "fsyncs");
     public static readonly Alert DiskSpaceLowPage = Get("EtcdDiskSpaceLow", "page");
     public static readonly Alert DiskSpaceLowTicket = Get("EtcdDiskSpaceLow", "ticket");

@@ -25,6 +25,11 @@ internal static class ClusterFindings
 
     private static readonly double MinBackupSizeRatio = RuleValues.Default.GetNumber("EtcdBackupSmall.less_than");
 
+    private static readonly double MaxElections = RuleValues.Default.GetNumber("EtcdFrequentLeaderChanges.more_than");
+
+    /// <summary>The time without an election after which the alert's condition no longer holds.</summary>
+    private static readonly TimeSpan ElectionQuietPeriod = TimeSpan.FromMinutes(4);
+
     public static IEnumerable<Finding> Evaluate(ClusterState state)
     {
         var view = state.View;
@@ -32,7 +37,8 @@ internal static class ClusterFindings
         [
             .. CheckSplitBrain(state), .. CheckViolations(state), .. CheckAvailability(state),
             .. QuorumMessages.CheckFailureTolerance(state), .. CheckRestores(state),
-            .. CheckMembership(view), .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
+            .. CheckMembership(view), .. CheckUnprobed(state), .. CheckElections(state),
+            .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
             .. CheckCredentials(state),
             .. CheckBackups(state), .. CheckThrottling(state),
         ];
@@ -205,17 +211,34 @@ internal static class ClusterFindings
             yield return CreateFinding(LatentCauses.MemberListsDiffer,
                 $"members disagree on the cluster membership: they report {view.DistinctMemberListCount} different member lists");
         }
+    }
 
+    // The endpoints of a one-off check are the user's choice, and no alert sees them.
+    private static IEnumerable<Finding> CheckUnprobed(ClusterState state)
+    {
+        var mismatch = state.View.Mismatch;
         if (mismatch.NotProbed.Count > 0)
         {
-            yield return CreateNote(AlertCatalog.MemberListMismatch,
-                $"members that are in the member list but are not probed: {FormatNames(mismatch.NotProbed)}");
+            yield return Create($"members that are in the member list but are not probed: {FormatNames(mismatch.NotProbed)}");
         }
 
         if (mismatch.LearnerNotProbed.Count > 0)
         {
-            yield return CreateNote(
-                AlertCatalog.MemberListMismatch, $"learners that are not probed: {FormatNames(mismatch.LearnerNotProbed)}");
+            yield return Create($"learners that are not probed: {FormatNames(mismatch.LearnerNotProbed)}");
+        }
+
+        Finding Create(string text) => CreateNote(AlertCatalog.MemberListMismatch, text) with { AlertsIfLasting = !state.IsSingleCheck };
+    }
+
+    /// <summary>Applies the condition of the alert, which allows one election per voting member for a rolling restart.</summary>
+    private static IEnumerable<Finding> CheckElections(ClusterState state)
+    {
+        if (state.RecentElections is [var first, .., var last] elections && state.Probes.TakenAt - last <= ElectionQuietPeriod
+            && elections.Count > MaxElections + Math.Max(0, (state.View.Voters?.Count ?? 0) - 3))
+        {
+            yield return CreatePendingNote(
+                AlertCatalog.FrequentLeaderChanges,
+                $"the cluster held {elections.Count} elections in the last {DisplayFormat.FormatDuration(state.Probes.TakenAt - first)}");
         }
     }
 
@@ -243,7 +266,7 @@ internal static class ClusterFindings
         if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None)
         {
             var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} is at term {m.Status.Term}");
-            yield return CreateNote(
+            yield return CreatePendingNote(
                 AlertCatalog.TermDivergence, $"raft terms differ: {string.Join(", ", behind)}. The highest term is {view.MaxTerm}");
         }
 
@@ -255,7 +278,7 @@ internal static class ClusterFindings
         var versions = view.Members.Select(m => m.Status.Version).Distinct().Order(StringComparer.Ordinal).ToList();
         if (versions.Count > 1)
         {
-            yield return CreateNote(AlertCatalog.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
+            yield return CreatePendingNote(AlertCatalog.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
         }
     }
 
@@ -278,4 +301,6 @@ internal static class ClusterFindings
         Finding.Create(cause, null, summary, evidence);
 
     private static Finding CreateNote(Alert alert, string text) => Finding.CreateNote(alert, null, text);
+
+    private static Finding CreatePendingNote(Alert alert, string text) => Finding.CreatePendingNote(alert, null, text);
 }

@@ -7,8 +7,8 @@ internal static class DatabaseQuota
 {
     /// <summary>
     /// Returns the quota in bytes, or null if it is unknown. Status includes it since etcd 3.6. On earlier releases, it comes from the
-    /// member's metrics, which are sampled during a NOSPACE alarm.
+    /// member's metrics.
     /// </summary>
-    public static long? Find(EndpointSnapshot probes) =>
-        probes.Status?.DbSizeQuota ?? (probes.Storage?.Samples is [.., var latest] ? latest.QuotaBytes : null);
+    public static long? Find(EndpointSnapshot probes) => probes.Status?.DbSizeQuota ?? probes.Metrics?.QuotaBytes
+        ?? (probes.Storage?.Samples is [.., var latest] ? latest.QuotaBytes : null);
 }

@@ -37,6 +37,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     public static Diagnosis Diagnose(ClusterState state, DisruptionMemory memory, params IReadOnlyList<Finding> exporterFindings)
     {
         var observed = ClusterFindings.Evaluate(state)
+            .Concat(MemberMetricsFindings.Evaluate(state))
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
             .Concat(exporterFindings)
             .Select(finding => DiskSpaceFinding.Explain(memory.Recall(finding, state), state, exporterFindings))
@@ -81,13 +82,6 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
             yield return (finding, isNew ? finding.Text : finding.Summary, step);
         }
     }
-
-    /// <summary>Whether a finding reports slow writes that a slow disk could explain.</summary>
-    public bool SuspectsSlowDisk() => Findings.Any(finding =>
-        finding.Cause is { } cause
-            && (cause.Action == RemediationAction.Relieve || cause.Name == EndpointCauses.SlowPeerNetwork.Name
-                || cause == EndpointCauses.Slow || cause == EndpointCauses.WritesStalled || cause == LatentCauses.SlowWrites)
-            && State.FindEndpoint(finding.Endpoint)?.Probes.IsNetworkSlow == false);
 
     /// <summary>Orders findings of equal severity so that the impact on clients comes before its explanation.</summary>
     private static int GetImpactRank(Finding finding) =>

@@ -40,6 +40,6 @@ internal static class DiskFinding
             : null;
 
         Finding CreateNote(Alert alert, string description) =>
-            Finding.CreateNote(alert, null, $"the disk on the exporter's node ({disk.DirectoryPath}) {description}");
+            Finding.CreatePendingNote(alert, null, $"the disk on the exporter's node ({disk.DirectoryPath}) {description}");
     }
 }

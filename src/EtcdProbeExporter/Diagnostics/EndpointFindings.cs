@@ -12,15 +12,9 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>Produces the findings that concern one endpoint.</summary>
 internal static class EndpointFindings
 {
-    /// <summary>The write latency, in excess of the baseline, at which a note is reported.</summary>
-    public static readonly TimeSpan SlowWriteNoteThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdProbeSlowWrites.slow"));
+    private static readonly double FragmentedRatio = RuleValues.Default.GetNumber("EtcdDatabaseFragmented.ticket");
 
-    /// <summary>The excess write latency at which a warning is reported. A disk this slow causes leader elections.</summary>
-    public static readonly TimeSpan SlowWriteWarningThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdWalFsyncSlow.page"));
-
-    public static readonly double QuotaLowRatio = RuleValues.Default.GetNumber("EtcdDatabaseQuotaLow.ticket");
-
-    private static readonly double QuotaFullRatio = RuleValues.Default.GetNumber("EtcdDatabaseFillingUp.page");
+    private static readonly double MinFragmentedSize = RuleValues.Default.GetNumber("EtcdDatabaseFragmented.at_least");
 
     public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state) =>
     [
@@ -28,7 +22,7 @@ internal static class EndpointFindings
         .. CheckState(endpoint, state),
         .. RestartFinding.Evaluate(endpoint, state),
         .. CheckHash(endpoint, state),
-        .. CheckWriteLatency(endpoint, state),
+        .. WriteLatencyFinding.Evaluate(endpoint, state),
         .. CheckLargeValues(endpoint, state),
         .. CheckWatchDelay(endpoint.Probes, state),
         .. CheckLeases(endpoint.Probes, state),
@@ -79,7 +73,7 @@ internal static class EndpointFindings
         }
         else if (endpoint.State == EndpointState.Learner)
         {
-            yield return Finding.CreateNote(
+            yield return Finding.CreatePendingNote(
                 AlertCatalog.LearnerLagging, label, $"{endpointName} is a learner{DescribeLearnerLag(probes, state.View)}");
         }
         else if (probes.FindOperation(ProbeOperation.Status)?.Last is { Failure: { } reason } status)
@@ -166,30 +160,6 @@ internal static class EndpointFindings
         }
     }
 
-    private static IEnumerable<Finding> CheckWriteLatency(EndpointHealth endpoint, ClusterState state)
-    {
-        if (endpoint is { IsHealthy: true, Probes: var probes }
-            && probes.FindOperation(ProbeOperation.Put)?.Last is { Succeeded: true, IsThrottled: false } put
-            && put.ExcessLatency >= SlowWriteNoteThreshold)
-        {
-            var text = $"a put through {DisplayFormat.FormatEndpoint(probes, state.View)} took {DisplayFormat.FormatLatency(put.Duration)}"
-                + (put.BaselineLatency >= SlowWriteNoteThreshold / 10
-                    ? $", and the fastest recent read took {DisplayFormat.FormatLatency(put.BaselineLatency)}" : "");
-            yield return (put.ExcessLatency >= SlowWriteWarningThreshold, probes.IsNetworkSlow) switch
-            {
-                (false, _) => Finding.CreateNote(AlertCatalog.ProbeSlowWrites, endpoint.Label, text),
-                (_, true) =>
-                    Finding.Create(
-                        LatentCauses.SlowClientNetwork, endpoint.Label, $"{text}. Requests that do not use the disk are also slow"),
-                _ when EndpointCauses.IsSlowDespiteFastDisks(endpoint, state) =>
-                    Finding.Create(LatentCauses.SlowPeerNetwork, endpoint.Label, $"{text}. No member has a slow disk"),
-                _ when EndpointCauses.HasSlowDisk(endpoint, state) =>
-                    Finding.Create(LatentCauses.SlowDisk, endpoint.Label, $"{text}. The member's metrics show a slow disk"),
-                _ => Finding.Create(LatentCauses.SlowWrites, endpoint.Label, text),
-            };
-        }
-    }
-
     private static IEnumerable<Finding> CheckLargeValues(EndpointHealth endpoint, ClusterState state)
     {
         var probes = endpoint.Probes;
@@ -266,14 +236,27 @@ internal static class EndpointFindings
 
     private static IEnumerable<Finding> CheckQuota(EndpointSnapshot probes, ClusterState state)
     {
-        if (probes.Status is { DbSizeQuota: > 0 and var quota, DbSize: var size, DbSizeInUse: var inUse } && size >= quota * QuotaLowRatio)
+        if (probes.Status is not { DbSize: var size, DbSizeInUse: var inUse })
+        {
+            yield break;
+        }
+
+        if (DatabaseQuota.Find(probes) is { } quota && MemberThresholds.EvaluateQuota(size, quota) is { } severity)
         {
             yield return Finding.Create(
-                size > quota * QuotaFullRatio ? LatentCauses.DatabaseFillingUp : LatentCauses.DatabaseQuotaLow,
+                severity == Severity.Critical ? LatentCauses.DatabaseFillingUp : LatentCauses.DatabaseQuotaLow,
                 probes.Address.Label,
                 $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its "
                     + $"{DisplayFormat.FormatBytes(quota)} quota",
                 $"{DisplayFormat.FormatBytes(inUse)} in use");
+        }
+        else if (size > MinFragmentedSize && inUse > 0 && inUse < size * FragmentedRatio)
+        {
+            yield return Finding.CreatePendingNote(
+                AlertCatalog.DatabaseFragmented,
+                probes.Address.Label,
+                $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} is fragmented: only "
+                    + $"{DisplayFormat.FormatBytes(inUse)} of {DisplayFormat.FormatBytes(size)} is in use");
         }
     }
 }

@@ -65,6 +65,10 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
 
     /// <summary>Creates an informational finding that links to the runbook of the alert.</summary>
     public static Finding CreateNote(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
+
+    /// <summary>Creates a note about a condition that fires the alert if it lasts.</summary>
+    public static Finding CreatePendingNote(Alert alert, string? endpoint, string text) =>
+        CreateNote(alert, endpoint, text) with { AlertsIfLasting = true };
 }
 
 /// <summary>Identifies a certificate warning across evaluations, so that the timeline records it once.</summary>

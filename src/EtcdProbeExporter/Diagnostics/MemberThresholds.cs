@@ -16,12 +16,20 @@ internal static class MemberThresholds
 
     public static readonly LatencyThreshold PeerRoundTrip = new(GetDuration("EtcdPeerNetworkSlow.ticket"), TimeSpan.MaxValue);
 
+    public static readonly double QuotaLowRatio = RuleValues.Default.GetNumber("EtcdDatabaseQuotaLow.ticket");
+
     /// <summary>etcd keeps this many files for itself. Clients get the rest (server/embed/etcd.go, reservedInternalFDNum).</summary>
     public const int ReservedFiles = 150;
 
-    private static readonly double OpenFilesRatio = 0.8;
+    private const int OutlierFactor = 10;
 
-    private static readonly double QuotaLowRatio = RuleValues.Default.GetNumber("EtcdDatabaseQuotaLow.ticket");
+    /// <summary>A pause normally takes about a millisecond.</summary>
+    private static readonly TimeSpan LongGcPause = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>A member normally serves its metrics in about 10 ms.</summary>
+    private static readonly TimeSpan SlowResponse = TimeSpan.FromMilliseconds(200);
+
+    private static readonly double OpenFilesRatio = RuleValues.Default.GetNumber("EtcdOpenFilesHigh.ticket");
 
     private static readonly double QuotaFullRatio = RuleValues.Default.GetNumber("EtcdDatabaseFillingUp.page");
 
@@ -37,6 +45,26 @@ internal static class MemberThresholds
         : size >= quota * QuotaLowRatio ? Severity.Warning
         : null;
 
+    /// <summary>
+    /// Returns whether the member's process waits for CPU. Garbage collection and the metrics response need nothing else, so one of them is
+    /// then far slower than on the best member. CPU usage does not show it. No alert has this threshold.
+    /// </summary>
+    /// <param name="cluster">The measurements of all members, which may include this one.</param>
+    public static bool WaitsForCpu(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
+        HasLongGcPauses(member, cluster) || RespondsSlowly(member, cluster);
+
+    public static bool HasLongGcPauses(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
+        member.MeanGcPause >= LongGcPause && StandsOut(member, cluster, static m => m.MeanGcPause);
+
+    public static bool RespondsSlowly(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
+        member.ResponseTime >= SlowResponse && StandsOut(member, cluster, static m => m.ResponseTime);
+
+    // Other members may have no value, because an idle process rarely collects garbage.
+    private static bool StandsOut(
+        MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster, Func<MemberMetricsSummary, TimeSpan?> getValue) =>
+        !(cluster.OfType<MemberMetricsSummary>().Where(other => !ReferenceEquals(other, member)).Min(getValue) * OutlierFactor
+            > getValue(member));
+
     private static TimeSpan GetDuration(string setting) => TimeSpan.FromSeconds(RuleValues.Default.GetNumber(setting));
 }
 
@@ -51,4 +79,8 @@ internal sealed record LatencyThreshold(TimeSpan Warning, TimeSpan Critical)
         latency?.P99 is not { } p99 || p99 < Warning || (latency.CountFromBucketOf(Warning) < 2 && latency.Mean < Warning) ? null
         : p99 >= Critical ? Severity.Critical
         : Severity.Warning;
+
+    /// <summary>Returns whether the threshold is exceeded repeatedly, or by most observations, rather than by a single stall.</summary>
+    public bool IsSustained(LatencyHistogram? latency) =>
+        Evaluate(latency) is not null && latency!.CountFromBucketOf(Warning) is var slow && (slow > 1 || 2 * slow >= latency.Count);
 }

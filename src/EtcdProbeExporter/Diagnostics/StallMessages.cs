@@ -46,14 +46,17 @@ internal static class StallMessages
     public static bool IsApplyStalledOnAllVoters(ClusterState state) =>
         state.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallLocation.Apply);
 
-    /// <summary>Describes a slow endpoint by the operation with the most skipped or timed-out probes.</summary>
+    /// <summary>Describes a slow endpoint by its puts, or by the operation with the most skipped or timed-out probes.</summary>
     public static (string Summary, string Evidence) DescribeSlowEndpoint(EndpointHealth endpoint, ClusterState state)
     {
-        var worst = endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch)
-            .MaxBy(o => o.RecentTicks.Count(s => s.Outcome is TickOutcome.Skipped or TickOutcome.TimedOut))!;
+        var puts = endpoint.Probes.SlowPuts;
+        var worst = endpoint.HasOnlySlowPuts ? endpoint.Probes.FindOperation(ProbeOperation.Put)!
+            : endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch)
+                .MaxBy(o => o.RecentTicks.Count(s => s.Outcome is TickOutcome.Skipped or TickOutcome.TimedOut))!;
         var (skipped, timedOut) = (worst.RecentTicks.Count(s => s.Outcome == TickOutcome.Skipped),
             worst.RecentTicks.Count(s => s.Outcome == TickOutcome.TimedOut));
-        var missed = skipped == 0 ? $"{timedOut} of the last {worst.RecentTicks.Count} scheduled probes timed out"
+        var missed = endpoint.HasOnlySlowPuts ? $"{puts.SlowCount} of the last {puts.Count} puts took a second or more"
+            : skipped == 0 ? $"{timedOut} of the last {worst.RecentTicks.Count} scheduled probes timed out"
             : $"{skipped} of the last {worst.RecentTicks.Count} scheduled probes {(skipped == 1 ? "was" : "were")} skipped"
                 + (timedOut > 0 ? $" and {timedOut} timed out" : "");
         var latencies = worst.RecentResults.TakeLast(OperationState.MaxRecentTicks).Where(p => p.Failure is null).Select(p => p.Duration)

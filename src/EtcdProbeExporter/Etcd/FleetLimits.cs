@@ -8,14 +8,14 @@ namespace EtcdProbeExporter.Etcd;
 /// </summary>
 internal sealed class FleetLimits
 {
-    public const int PeerTrafficFetchesPerSecond = 50;
+    public const int MetricsFetchesPerSecond = 50;
 
     public const int SteadyEvaluationsPerSecond = 50;
 
     public WarmUpLimiter WarmUps { get; } = new();
 
-    /// <summary>Limits peer traffic sampling. Each fetch opens a connection and reads about 200 kB of member metrics.</summary>
-    public Throttle PeerTrafficFetches { get; } = new(PeerTrafficFetchesPerSecond);
+    /// <summary>Limits the sampling of members' metrics. Each fetch opens a connection and reads about 200 kB.</summary>
+    public Throttle MetricsFetches { get; } = new(MetricsFetchesPerSecond);
 
     /// <summary>Limits the evaluations of clusters in which nothing has changed.</summary>
     public Throttle SteadyEvaluations { get; } = new(SteadyEvaluationsPerSecond);

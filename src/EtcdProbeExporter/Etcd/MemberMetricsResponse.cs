@@ -39,6 +39,9 @@ internal sealed class MemberMetricsResponse : IDisposable
 
     public string ContentType { get; }
 
+    /// <summary>Whether the body is uncompressed text, rather than protobuf.</summary>
+    public bool IsText => ContentEncoding is null && !ContentType.StartsWith("application/vnd", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>The encoding to forward, or null if there is none. gzip is never requested, but a member may still send it.</summary>
     public string? ContentEncoding { get; }
 

@@ -1,4 +1,3 @@
-using System.Buffers.Text;
 using System.Collections.ObjectModel;
 using EtcdProbeExporter.Common;
 
@@ -12,6 +11,20 @@ namespace EtcdProbeExporter.Etcd;
 /// <param name="WalFsyncs">The number of completed WAL fsyncs (<c>etcd_disk_wal_fsync_duration_seconds_count</c>).</param>
 internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragmenting, double WalFsyncs)
 {
+    /// <summary>The start time is derived from the boot time in whole seconds, which moves when the clock is adjusted.</summary>
+    public const double StartTimeToleranceSeconds = 1.5;
+
+    private static readonly TimeSpan SlowDiskLatency = TimeSpan.FromMilliseconds(65);
+
+    /// <summary>The time from the request to the response headers. etcd gathers all metrics before it sends them.</summary>
+    public TimeSpan ResponseTime { get; init; }
+
+    /// <summary>The ID in <c>etcd_server_id</c>, or null if the metric is absent.</summary>
+    public ulong? MemberId { get; init; }
+
+    /// <summary>The member's latest Status response when the metrics were requested, or null if there was none.</summary>
+    public MemberStatus? Status { get; init; }
+
     /// <summary>
     /// The value of <c>etcd_server_proposals_committed_total</c>. It also advances with --unsafe-no-fsync, when no fsyncs are counted.
     /// </summary>
@@ -23,10 +36,16 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// </summary>
     public double SlowReads { get; init; }
 
+    /// <summary>The WAL fsyncs since the process started, or null if the member reports no buckets.</summary>
+    public LatencyHistogram? WalFsync { get; init; }
+
+    public LatencyHistogram? BackendCommit { get; init; }
+
     /// <summary>
     /// The number of WAL fsyncs and backend commits that took more than 64 ms, which is a bucket bound in both histograms.
     /// </summary>
-    public double SlowDiskOperations { get; init; }
+    public long SlowDiskOperations =>
+        (WalFsync?.CountFromBucketOf(SlowDiskLatency) ?? 0) + (BackendCommit?.CountFromBucketOf(SlowDiskLatency) ?? 0);
 
     /// <summary>The value of <c>etcd_server_quota_backend_bytes</c>, or null if the metric is absent or the quota is disabled.</summary>
     public long? QuotaBytes { get; init; }
@@ -42,6 +61,33 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
 
     /// <summary>The values of <c>etcd_network_peer_received_bytes_total</c>, keyed by the member ID of the sender.</summary>
     public IReadOnlyDictionary<ulong, double> ReceivedFromPeers { get; init; } = ReadOnlyDictionary<ulong, double>.Empty;
+
+    public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
+
+    public double? LeaderChanges { get; init; }
+
+    public double? LateHeartbeats { get; init; }
+
+    /// <summary>The sum over all peers. etcd creates a peer's series with the first failure.</summary>
+    public double SnapshotSendFailures { get; init; }
+
+    public long? SlowWatchers { get; init; }
+
+    public long? PendingWatchEvents { get; init; }
+
+    public long? DbSizeBytes { get; init; }
+
+    public double? CpuSeconds { get; init; }
+
+    public double? GcPauseSeconds { get; init; }
+
+    public double? GcPauses { get; init; }
+
+    public long? ResidentMemoryBytes { get; init; }
+
+    public long? OpenFiles { get; init; }
+
+    public long? MaxOpenFiles { get; init; }
 
     /// <summary>
     /// The rate that separates heartbeat traffic from idle traffic. Responses to ten heartbeats per second take about 400 bytes, and
@@ -74,65 +120,7 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     public bool HasWalAdvancedSince(MemberMetricsSample other) =>
         WalFsyncs > other.WalFsyncs || CommittedProposals > other.CommittedProposals;
 
-    /// <summary>Builds a sample from lines in the Prometheus text format.</summary>
-    internal sealed class Builder
-    {
-        private bool? _defragmenting;
-        private bool? _hasLeader;
-        private double? _startTime;
-        private double? _walFsyncs;
-        private double _committed;
-        private double _slowReads;
-        private double? _quota;
-        private double _backendCommits;
-        private double _fastDiskOperations;
-        private readonly List<double> _sent = [];
-        private readonly Dictionary<ulong, double> _received = [];
-
-        public void AddLine(ReadOnlySpan<byte> line)
-        {
-            _defragmenting = ParseValue(line, "etcd_disk_defrag_inflight "u8) is { } inFlight ? inFlight > 0 : _defragmenting;
-            _hasLeader = ParseValue(line, "etcd_server_has_leader "u8) is { } hasLeader ? hasLeader > 0 : _hasLeader;
-            _startTime = ParseValue(line, "process_start_time_seconds "u8) is { } start && double.IsFinite(start) ? start : _startTime;
-            _committed = ParseValue(line, "etcd_server_proposals_committed_total "u8) ?? _committed;
-            _walFsyncs = ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_count "u8) ?? _walFsyncs;
-            _slowReads = ParseValue(line, "etcd_server_slow_read_indexes_total "u8) ?? _slowReads;
-            _quota = ParseValue(line, "etcd_server_quota_backend_bytes "u8) ?? _quota;
-            _backendCommits = ParseValue(line, "etcd_disk_backend_commit_duration_seconds_count "u8) ?? _backendCommits;
-            _fastDiskOperations += ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.064\"} "u8)
-                ?? ParseValue(line, "etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.064\"} "u8) ?? 0;
-            if (line.StartsWith("etcd_network_peer_sent_bytes_total{"u8) && ParseLabeledValue(line) is { } sent)
-            {
-                _sent.Add(sent);
-            }
-
-            var receivedPrefix = "etcd_network_peer_received_bytes_total{From=\""u8;
-            if (line.StartsWith(receivedPrefix) && Utf8Parser.TryParse(line[receivedPrefix.Length..], out ulong id, out _, 'x')
-                && ParseLabeledValue(line) is { } received)
-            {
-                _received[id] = received;
-            }
-        }
-
-        /// <summary>Returns the sample, or null if the lines are not the metrics of an etcd member.</summary>
-        public MemberMetricsSample? Build(Instant requestedAt) =>
-            _walFsyncs is { } fsyncs
-                ? new MemberMetricsSample(requestedAt, _defragmenting, fsyncs)
-                {
-                    CommittedProposals = _committed,
-                    HasLeader = _hasLeader,
-                    StartTimeSeconds = _startTime,
-                    SlowReads = _slowReads,
-                    SlowDiskOperations = fsyncs + _backendCommits - _fastDiskOperations,
-                    QuotaBytes = _quota > 0 ? (long)_quota : null,
-                    SentToPeers = _sent,
-                    ReceivedFromPeers = _received,
-                }
-                : null;
-
-        private static double? ParseLabeledValue(ReadOnlySpan<byte> line) => ParseValue(line[(line.LastIndexOf((byte)' ') + 1)..], []);
-
-        private static double? ParseValue(ReadOnlySpan<byte> line, ReadOnlySpan<byte> name) =>
-            line.StartsWith(name) && Utf8Parser.TryParse(line[name.Length..], out double value, out _) ? value : null;
-    }
+    /// <summary>Returns whether another process served the other sample, so that their counters cannot be compared.</summary>
+    public bool IsRestartedSince(MemberMetricsSample other) => WalFsyncs < other.WalFsyncs || CpuSeconds < other.CpuSeconds
+        || MemberId != other.MemberId || Math.Abs((StartTimeSeconds - other.StartTimeSeconds) ?? 0) > StartTimeToleranceSeconds;
 }

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// A member's own measurements over about the last minute, computed from the samples of its metrics. A value is null if the
+/// A member's own measurements over about the last minute, computed from its <see cref="MemberMetricsHistory"/>. A value is null if the
 /// member's release lacks the metric. Rates, counts and latencies are also null until there are two samples.
 /// </summary>
 internal sealed record MemberMetricsSummary
@@ -24,6 +24,9 @@ internal sealed record MemberMetricsSummary
 
     /// <summary>The part of <see cref="BackendCommit"/> from the last few seconds in which any commit completed.</summary>
     public LatencyHistogram? RecentBackendCommit { get; init; }
+
+    /// <summary>Whether an fsync or a commit took more than 64 ms in about the last 30 seconds.</summary>
+    public bool HasSlowDiskOperations { get; init; }
 
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];

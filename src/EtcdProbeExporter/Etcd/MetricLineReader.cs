@@ -13,34 +13,35 @@ internal static class MetricLineReader
 
     public static readonly TimeSpan FetchTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// Fetches the metrics of the member behind an endpoint. Returns the sample, or an error message if the fetch failed.
-    /// </summary>
-    public static async Task<(MemberMetricsSample? Sample, string Error)> FetchSampleAsync(
+    /// <summary>Fetches the metrics of the member behind an endpoint. Returns either the sample or the error.</summary>
+    public static async Task<(MemberMetricsSample? Sample, MemberMetricsError? Error)> FetchSampleAsync(
         ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
-        var (requestedAt, builder) = (cluster.Time.Now(), new MemberMetricsSample.Builder());
+        var (requestedAt, parser) = (cluster.Time.Now(), new MemberMetricsParser());
         using var timeout = new CancellationTokenSource(FetchTimeout, cluster.Time);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
             using var response = await MemberMetricsResponse.FetchAsync(cluster, endpoint, "", deadline.Token);
+            var responseTime = cluster.Time.Now() - requestedAt;
             if ((response.Error ?? (response.ContentEncoding is null ? null : "returned an unexpected Content-Encoding")) is { } error)
             {
-                return (null, error);
+                return (null, new(requestedAt, error));
             }
 
-            await ReadAsync(response.Body, builder.AddLine, deadline.Token);
-            return builder.Build(requestedAt) is { } sample ? (sample, "") : (null, "returned a response without etcd metrics");
+            await ReadAsync(response.Body, parser.AddLine, deadline.Token);
+            return parser.Build(requestedAt) is { } sample
+                ? (sample with { ResponseTime = responseTime }, null)
+                : (null, new(requestedAt, "returned a response without etcd metrics"));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return (null, $"did not respond within {FetchTimeout.TotalSeconds:0}s");
+            return (null, new(requestedAt, $"did not respond within {FetchTimeout.TotalSeconds:0}s", IsTimeout: true));
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
             var error = (e.InnerException ?? e).Message; // This may contain text from the server.
-            return (null, error[..Math.Min(error.Length, MaxErrorLength)]);
+            return (null, new(requestedAt, error[..Math.Min(error.Length, MaxErrorLength)]));
         }
     }
 

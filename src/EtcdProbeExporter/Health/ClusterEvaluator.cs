@@ -72,6 +72,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         {
             LeaderSince = view.Leader is null ? null : _leadership.LastLeader?.Since,
             PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
+            RecentElections = _leadership.RecentElections,
             Violations = _violations,
             PreviousClusterId = _previousClusterId,
             Restores = _restores,

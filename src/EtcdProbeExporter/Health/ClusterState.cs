@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
@@ -29,6 +30,9 @@ internal sealed record ClusterState(
     /// </summary>
     public LeaderClaim? PreviousLeader { get; init; }
 
+    /// <summary>When the term increased in the last 15 minutes, oldest first, with one entry for each election.</summary>
+    public IReadOnlyList<Instant> RecentElections { get; init; } = [];
+
     /// <summary>The ID that the cluster had before it last changed, or null if the exporter has seen no change.</summary>
     public ulong? PreviousClusterId { get; init; }
 
@@ -41,7 +45,7 @@ internal sealed record ClusterState(
     public PeerTrafficSamples? PeerTraffic { get; init; }
 
     /// <summary>
-    /// Evidence that the members' fsyncs are fast while writes are slow. Null if writes are not slow or there is no such evidence.
+    /// Evidence that the members' fsyncs are fast while the cluster is degraded. Null if it is not, or if there is no such evidence.
     /// </summary>
     public HealthyFsyncWindow? HealthyFsyncs { get; init; }
 
@@ -58,6 +62,9 @@ internal sealed record ClusterState(
     /// The number of members that are not probed because the member list exceeds <see cref="MemberDiscovery.MaxDiscoveredEndpoints"/>.
     /// </summary>
     public int MembersOverDiscoveryLimit { get; init; }
+
+    /// <summary>Whether the state is the result of a one-off check, whose endpoints no alert sees.</summary>
+    public bool IsSingleCheck { get; init; }
 
     /// <summary>The configured name of the cluster.</summary>
     public string Name => Probes.Name;

@@ -88,7 +88,10 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     /// <summary>The start of the grace period, or null unless an unclassified hang needs more samples.</summary>
     public SuspectedStall? SuspectedStall { get; init; }
 
-    /// <summary>When the endpoint last entered the slow state, or null if it never has.</summary>
+    /// <summary>Whether the endpoint is slow only because its puts take long, and would otherwise be healthy.</summary>
+    public bool HasOnlySlowPuts { get; init; }
+
+    /// <summary>When missed ticks last made the endpoint slow, or null if they never have.</summary>
     public Instant? SlowEnteredAt { get; init; }
 
     /// <summary>Ticks that were missed before this time are ignored, because an earlier state or an election explains them.</summary>

@@ -19,7 +19,8 @@ namespace EtcdProbeExporter.Health;
 /// its location. A <i>hang</i> is the symptom: requests time out. A <i>stall</i> is the conclusion: the member is blocked.</item>
 /// <item>The last ten ticks (<see cref="TickAssessment"/>) lead to <c>read_stalled</c>, <c>slow</c> and <c>watch_stalled</c>.</item>
 /// </list>
-/// <para>If no rule matches, the endpoint is <c>healthy</c>.</para>
+/// <para>If no rule matches, the endpoint is <c>healthy</c>, or <c>slow</c> if its puts keep taking a second or more. That last step has no
+/// effect on the next evaluation, so slow puts never hide or delay another state.</para>
 /// <para><b>Grace period.</b> One snapshot often cannot show whether or where a member is stalled. The stall is then only <i>suspected</i>,
 /// and the evaluation requests another Status response or the member's metrics. Meanwhile, a usable endpoint (<c>healthy</c>, <c>slow</c>
 /// or <c>watch_stalled</c>) keeps its state. An endpoint that leaves <c>no_leader</c> is classified as if nothing hung, and any other
@@ -65,8 +66,9 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
         return inputs.ConvertAll(input =>
         {
             var previous = input.Previous ?? new EndpointHealth(input.Probes, EndpointState.Unknown);
-            var health = EvaluateEndpoint(previous, input.Probes, mainClusterId, input.Progress, members, now);
-            return WithStateHistory(health, input.Previous, cluster.TakenAtUtc, now);
+            var start = previous.HasOnlySlowPuts ? previous with { State = EndpointState.Healthy } : previous;
+            var health = EvaluateEndpoint(start, input.Probes, mainClusterId, input.Progress, members, now);
+            return WithStateHistory(ApplySlowPuts(health, previous), input.Previous, cluster.TakenAtUtc, now);
         });
     }
 
@@ -118,6 +120,12 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
             EventsCountedSince = traits.IsUsable && stall.Hang is null ? previous.EventsCountedSince : now,
         };
     }
+
+    /// <summary>Makes a healthy endpoint slow if three of its last ten puts were slow. It stays slow until none of them is.</summary>
+    private static EndpointHealth ApplySlowPuts(EndpointHealth health, EndpointHealth previous) =>
+        health.IsHealthy && health.Probes.SlowPuts.SlowCount >= (previous.HasOnlySlowPuts ? 1 : SlowPutHistory.MinRepeated)
+            ? health with { State = EndpointState.Slow, HasOnlySlowPuts = true }
+            : health;
 
     private static List<EndpointInput> UpdateProgress(IReadOnlyList<EndpointHealth> previousEndpoints, ClusterSnapshot cluster)
     {

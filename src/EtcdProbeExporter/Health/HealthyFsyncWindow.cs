@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Health;
@@ -9,34 +9,43 @@ namespace EtcdProbeExporter.Health;
 /// A time window in which no member's metrics show a slow fsync. From outside, a write that waits for a disk looks the same as one that
 /// waits for the peer network. A write that was slow within this window did not wait for a disk.
 /// </summary>
-/// <param name="Samples">The latest sample of each member, keyed by endpoint.</param>
 /// <param name="Start">The start of the window, on the monotonic clock.</param>
 /// <param name="End">The end of the window, which is the time of the second-latest samples. etcd counts an fsync only when it completes,
 /// and those that were running at that time have completed since.</param>
-internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetricsSample> Samples, Instant Start, Instant End)
+internal sealed record HealthyFsyncWindow(Instant Start, Instant End)
 {
     /// <summary>A put that takes this long cannot be explained by several normal fsyncs.</summary>
     private static readonly TimeSpan SlowRequestThreshold = TimeSpan.FromMilliseconds(400);
 
-    /// <summary>How long a slow fsync is remembered. A very slow disk does not complete one between every two samples.</summary>
-    private static readonly TimeSpan SlowDiskRetention = TimeSpan.FromSeconds(30);
-
-    /// <summary>The endpoints whose member recently counted a slow fsync or backend commit, and the sample that showed it.</summary>
-    public ImmutableDictionary<string, MemberMetricsSample> SlowDisks { get; init; } =
-        ImmutableDictionary<string, MemberMetricsSample>.Empty;
-
     /// <summary>
-    /// Extends the window. The window restarts if an fsync was slow or may still be running, or if a new endpoint is sampled.
+    /// Returns the endpoints of the members that a write may wait for: the leader and the responsive voting members. Returns null unless
+    /// every voting member is probed directly and at least two qualify, because a single member has no peers to wait for.
     /// </summary>
-    /// <param name="now">The time by which all members had responded.</param>
-    public static HealthyFsyncWindow Update(
-        HealthyFsyncWindow? previous, IReadOnlyDictionary<string, MemberMetricsSample> samples, Instant now) =>
-        previous is not null && samples.All(r => previous.Samples.TryGetValue(r.Key, out var last) && IsDiskHealthy(last, r.Value))
-            ? new(samples, previous.Start, previous.Samples.Values.Min(sample => sample.RequestedAt))
+    public static IReadOnlyList<string>? FindVoters(ClusterView view) =>
+        view.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Probes.Kind == EndpointKind.Member)
+            && voters.Where(v => v.IsResponding || v.Member.Id == view.Leader?.MemberId).ToList() is { Count: > 1 } selected
+            ? [.. selected.Select(v => v.Endpoint!.Label)]
+            : null;
+
+    /// <summary>Returns the latest window that the histories of all voters share, or null if there is none.</summary>
+    public static HealthyFsyncWindow? From(IEnumerable<MemberMetricsHistory> voters)
+    {
+        var (start, end) = (Instant.Origin, (Instant?)null);
+        foreach (var history in voters)
+        {
+            var samples = history.GetNewestFirst(StorageSamples.SecondSampleDelay).ToList();
+            var healthyIntervals = samples.Zip(samples.Skip(1)).TakeWhile(pair => IsDiskHealthy(pair.Second, pair.First)).Count();
+            if (history.Error is not null || healthyIntervals == 0)
             {
-                SlowDisks = FindSlowDisks(previous, samples),
+                return null;
             }
-            : new(samples, now, now) { SlowDisks = FindSlowDisks(previous, samples) };
+
+            start = Instant.Max(start, samples[healthyIntervals].RequestedAt + samples[healthyIntervals].ResponseTime);
+            end = Instant.Min(end ?? samples[1].RequestedAt, samples[1].RequestedAt);
+        }
+
+        return end is { } knownEnd ? new HealthyFsyncWindow(start, knownEnd) : null;
+    }
 
     /// <summary>
     /// Returns whether one of the endpoint's recent puts was slow within this window, and not because of the network path to the endpoint.
@@ -48,14 +57,7 @@ internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetr
         && endpoint.FindOperation(ProbeOperation.Put)?.RecentResults.TakeLast(OperationState.MaxRecentTicks)
             .Any(put => put.Duration >= SlowRequestThreshold && put.SentAt >= Start && put.SentAt + SlowRequestThreshold <= End) == true;
 
-    private static ImmutableDictionary<string, MemberMetricsSample> FindSlowDisks(
-        HealthyFsyncWindow? previous, IReadOnlyDictionary<string, MemberMetricsSample> samples) =>
-        (previous?.SlowDisks ?? ImmutableDictionary<string, MemberMetricsSample>.Empty)
-            .Where(slow => samples.GetValueOrDefault(slow.Key)?.RequestedAt - slow.Value.RequestedAt < SlowDiskRetention)
-            .ToImmutableDictionary()
-            .SetItems(samples.Where(r => r.Value.SlowDiskOperations > previous?.Samples.GetValueOrDefault(r.Key)?.SlowDiskOperations));
-
     private static bool IsDiskHealthy(MemberMetricsSample previous, MemberMetricsSample current) =>
-        current.SlowDiskOperations == previous.SlowDiskOperations
+        current.WalFsync is not null && current.SlowDiskOperations == previous.SlowDiskOperations
             && (current.HasWalAdvancedSince(previous) || current.HasRespondedToLeaderSince(previous));
 }

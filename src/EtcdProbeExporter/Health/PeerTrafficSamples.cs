@@ -1,4 +1,6 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Health;
 
@@ -8,9 +10,12 @@ namespace EtcdProbeExporter.Health;
 /// </summary>
 internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Samples)
 {
-    public static readonly PeerTrafficSamples None = new([]);
+    public static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(2);
 
     private const int MaxSamples = 3;
+
+    /// <summary>Older samples are no evidence. In a large fleet, a fetch may wait several seconds for its turn.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// How long a peer must send nothing to be considered down. Followers respond to every heartbeat, ten times per second by default.
@@ -27,7 +32,21 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
     /// </summary>
     private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(4);
 
-    public PeerTrafficSamples Add(PeerTrafficSample sample) => new([.. Samples.TakeLast(MaxSamples - 1), sample]);
+    /// <summary>
+    /// Returns the member whose traffic shows whether the unresponsive members are alive, preferably the leader. Returns null if all
+    /// endpoints respond, or if no member does.
+    /// </summary>
+    public static EndpointSnapshot? FindReporter(IReadOnlyList<EndpointHealth> endpoints) => !endpoints.Any(e => e.Traits.HasNoResponse)
+        ? null
+        : endpoints.Select(e => e.Probes).Where(probes => probes is { Status: not null, Kind: EndpointKind.Member })
+            .MaxBy(probes => probes.Status!.ClaimsLeadership);
+
+    /// <summary>Selects the latest samples of the reporter. Returns null if they are outdated or the latest fetch failed.</summary>
+    public static PeerTrafficSamples? From(MemberMetricsHistory history, Instant now) =>
+        history is { Error: null, Latest: { } latest } && now - latest.RequestedAt <= MaxAge
+            ? new([.. history.GetNewestFirst(SampleInterval).TakeWhile(sample => sample.Status is not null).Take(MaxSamples).Reverse()
+                .Select(s => new PeerTrafficSample(s.RequestedAt, s.Status!.MemberId, s.Status.Leader, s.ReceivedFromPeers))])
+            : null;
 
     /// <summary>
     /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
@@ -35,14 +54,14 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
     public bool? IsAlive(EndpointHealth endpoint)
     {
         var since = endpoint.EnteredAt + (endpoint.Traits.IsDisconnected ? ShutdownGracePeriod : TimeSpan.Zero);
-        if (endpoint.Probes.LastMemberId is not { } id
-            || Samples.Where(sample => sample.SampledAt >= since).ToList() is not [var first, .., var last])
+        if (endpoint.Probes.LastMemberId is not { } id)
         {
             return null;
         }
 
         // Two followers exchange no raft messages.
-        if (last.Leader != 0 && last.Leader != last.MemberId && last.Leader != id)
+        var usable = Samples.Reverse().TakeWhile(s => s.SampledAt >= since && (s.Leader == 0 || s.Leader == s.MemberId || s.Leader == id));
+        if (usable.ToList() is not [var last, .., var first])
         {
             return null;
         }

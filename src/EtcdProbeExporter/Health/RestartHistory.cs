@@ -22,9 +22,6 @@ internal sealed record RestartHistory
     /// <summary>An operator may restart a member twice in a row, for example to roll back a change.</summary>
     private const int MinRepeatedExits = 3;
 
-    /// <summary>The start time is derived from the boot time in whole seconds, which moves when the clock is adjusted.</summary>
-    private const double StartTimeToleranceSeconds = 1.5;
-
     /// <summary>The number of observed exits. The real number can be higher.</summary>
     public int Exits { get; private init; }
 
@@ -70,7 +67,7 @@ internal sealed record RestartHistory
     }
 
     private static bool IsSame(double startTime, double? other) => other is { } known
-        && Math.Abs(startTime - known) <= StartTimeToleranceSeconds;
+        && Math.Abs(startTime - known) <= MemberMetricsSample.StartTimeToleranceSeconds;
 
     private RestartHistory AddExit(Instant now) => this with
     {

@@ -50,7 +50,7 @@ internal sealed class MonitoredCluster : IDisposable
         _instruments = new ClusterInstruments(metrics, context.Configuration, isStandby: predecessor is not null);
         try
         {
-            Monitor = new ClusterMonitor(context, OnEvaluated, OnProbeEvent, IsSlowDiskSuspected, OnEvaluationFailed);
+            Monitor = new ClusterMonitor(context, OnEvaluated, OnProbeEvent, OnEvaluationFailed);
             if (predecessor is not null)
             {
                 Monitor.ContinueFrom(predecessor.Monitor);
@@ -237,6 +237,4 @@ internal sealed class MonitoredCluster : IDisposable
             return ClusterReport.ForInternalError(state, "diagnose");
         }
     }
-
-    private bool IsSlowDiskSuspected() => _latest?.Diagnosis.SuspectsSlowDisk() == true;
 }

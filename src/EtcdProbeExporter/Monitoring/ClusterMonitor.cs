@@ -17,10 +17,8 @@ namespace EtcdProbeExporter.Monitoring;
 /// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
 /// after every evaluation until the anomaly is gone.
 /// </remarks>
-internal sealed class ClusterMonitor : IDisposable
+internal sealed partial class ClusterMonitor : IDisposable
 {
-    private const int MaxRechecks = 4;
-
     /// <summary>
     /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
     /// giving each cluster its own time would use more CPU.
@@ -32,17 +30,14 @@ internal sealed class ClusterMonitor : IDisposable
 
     private readonly ClusterContext _cluster;
     private readonly Action<ClusterState>? _onEvaluated;
-    private readonly Func<bool>? _isSlowDiskSuspected;
     private readonly Action? _onEvaluationFailed;
     private readonly TimeProvider _time;
     private readonly EvaluationTiming _timing;
     private readonly ClusterProber _prober;
     private readonly ClusterEvaluator _evaluator;
     private readonly ClusterStateLogger _stateLogger;
-    private readonly StorageSampler _storageSampler;
-    private readonly PeerTrafficSampler _peerSampler;
-    private readonly ProcessSampler _processSampler;
-    private readonly FsyncSampler _fsyncSampler;
+    private readonly MemberMetricsSampler _sampler;
+    private readonly PeerPortProbe _peerPortProbe;
     private readonly HashProbe _hashProbe;
     private readonly BackupProbe _backupProbe;
     private readonly LoopGroup _loops;
@@ -51,20 +46,17 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly SteadyStateGate _steadyStateGate;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
+    private bool _isSingleCheck;
 
     /// <param name="onEvaluated">Called sequentially with each new state. The constructor makes the first call.</param>
     /// <param name="observers">Receives all probe events.</param>
-    /// <param name="isSlowDiskSuspected">
-    /// Called after <paramref name="onEvaluated"/>. While it returns true, the monitor samples the members' WAL fsync durations.
-    /// </param>
     /// <param name="onEvaluationFailed">Called instead of <paramref name="onEvaluated"/> when an evaluation throws.</param>
     public ClusterMonitor(
         ClusterContext cluster, Action<ClusterState>? onEvaluated = null, ProbeObserver? observers = null,
-        Func<bool>? isSlowDiskSuspected = null, Action? onEvaluationFailed = null)
+        Action? onEvaluationFailed = null)
     {
         _cluster = cluster;
         _onEvaluated = onEvaluated;
-        _isSlowDiskSuspected = isSlowDiskSuspected;
         _onEvaluationFailed = onEvaluationFailed;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
@@ -73,10 +65,8 @@ internal sealed class ClusterMonitor : IDisposable
         _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod);
         _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
         _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
-        _storageSampler = new StorageSampler(cluster);
-        _peerSampler = new PeerTrafficSampler(cluster);
-        _processSampler = new ProcessSampler(cluster);
-        _fsyncSampler = new FsyncSampler(cluster);
+        _sampler = new MemberMetricsSampler(cluster);
+        _peerPortProbe = new PeerPortProbe(cluster);
         _hashProbe = new HashProbe(cluster, _prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
         _backupProbe = new BackupProbe(cluster, FileGlob.Find);
         _loops = new LoopGroup(_time);
@@ -115,72 +105,6 @@ internal sealed class ClusterMonitor : IDisposable
     }
 
     /// <summary>
-    /// Runs one probe round and evaluates it, as an alternative to <see cref="RunAsync"/>. An anomaly is rechecked a few times to
-    /// distinguish a stale leader from an election in progress.
-    /// </summary>
-    public async Task<ClusterState> CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
-    {
-        var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
-            .RunAsync(_backupProbe.CheckAsync, cancellationToken);
-        await EvaluateUntilCompleteAsync(_prober.CheckAsync(onEndpointCompleted, cancellationToken), cancellationToken);
-        var discovered = await DiscoverAsync(Evaluate());
-        await EvaluateUntilCompleteAsync(
-            Task.WhenAll(discovered.Select(endpoint => _prober.CheckEndpointAsync(endpoint, onEndpointCompleted, cancellationToken))),
-            cancellationToken);
-        await backupTask;
-        var state = Evaluate();
-        await Task.WhenAll(_processSampler.GetDueEndpoints(state).Where(e => e.State == EndpointState.Unresponsive).Select(e =>
-            CreateSamplingBoundary(e.Probes)
-                .RunAsync(token => _processSampler.SampleAsync(e.Probes, state.View, token), cancellationToken)));
-        Evaluate();
-        for (var recheck = 0; recheck < MaxRechecks && _evaluator.NeedsStatusRefresh; recheck++)
-        {
-            await RecheckAsync(cancellationToken);
-        }
-
-        for (var due = GetEndpointsDueForSampling(); due.Count > 0; due = GetEndpointsDueForSampling())
-        {
-            await Task.WhenAll(
-                due.Select(e => CreateSamplingBoundary(e).RunAsync(token => _storageSampler.SampleAsync(e, token), cancellationToken)));
-            if (Evaluate().Probes.Endpoints.Any(e => e.Storage?.NeedsMoreSamples == true))
-            {
-                await Task.Delay(StorageSampler.SecondSampleDelay, _time, cancellationToken);
-            }
-        }
-
-        // The member metrics need a fresh status to confirm.
-        if (_latest.Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
-        {
-            await RecheckAsync(cancellationToken);
-        }
-
-        return Latest;
-    }
-
-    /// <summary>Compares the data hashes of all members. Call this after a probe round.</summary>
-    /// <returns>The updated state, and the number of members that returned a hash.</returns>
-    public async Task<(ClusterState State, int MemberCount)> CheckHashesAsync(CancellationToken cancellationToken)
-    {
-        var memberCount = await _hashProbe.CompareAsync(cancellationToken);
-        Evaluate();
-        return (Latest, memberCount);
-    }
-
-    /// <summary>
-    /// Evaluates repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the members' raft
-    /// indexes from before then.
-    /// </summary>
-    private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
-    {
-        while (await Task.WhenAny(probing, Task.Delay(RecheckDelay, _time, cancellationToken)) != probing)
-        {
-            Evaluate();
-        }
-
-        await probing;
-    }
-
-    /// <summary>
     /// Whether every operation has completed its first tick, successfully or not. It stays true if a member is discovered later.
     /// </summary>
     public bool IsFirstRoundComplete => _isFirstRoundComplete;
@@ -199,28 +123,15 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         var state = Evaluate(canSkip: !isOverdue && !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
-        var due = GetEndpointsDueForSampling();
-        foreach (var endpoint in due)
+        var due = _sampler.GetDueSamples(state);
+        foreach (var (endpoint, _) in due)
         {
-            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _storageSampler.SampleAsync(endpoint, token));
+            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _sampler.SampleAsync(endpoint, token));
         }
 
-        foreach (var probes in _processSampler.GetDueEndpoints(state).Select(e => e.Probes))
+        foreach (var probes in _peerPortProbe.GetDueEndpoints(state).Select(e => e.Probes))
         {
-            _loops.AddOnce(CreateSamplingBoundary(probes), token => _processSampler.SampleAsync(probes, state.View, token));
-        }
-
-        if (_peerSampler.GetDueMember(state) is { } peerSource)
-        {
-            _loops.AddOnce(
-                _cluster.CreateErrorBoundary(ExporterComponent.Witness, "peer traffic sampling"),
-                token => _peerSampler.SampleAsync(peerSource, token));
-        }
-
-        if (_fsyncSampler.GetDueMembers(state, _isSlowDiskSuspected?.Invoke() == true) is { } voters)
-        {
-            _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Witness, "WAL fsync sampling"), token =>
-                _fsyncSampler.SampleAsync(voters, token));
+            _loops.AddOnce(CreateSamplingBoundary(probes), token => _peerPortProbe.ProbeAsync(probes, state.View, token));
         }
 
         if (_hashProbe.TryReserveComparison(state))
@@ -229,7 +140,9 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         await _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
-        if (_evaluator.NeedsStatusRefresh || due.Count > 0) // The member metrics should have arrived by the time of the recheck.
+
+        // The member metrics should have arrived by the time of the recheck.
+        if (_evaluator.NeedsStatusRefresh || due.Any(sample => sample.IsForStall))
         {
             await RecheckAsync(cancellationToken);
         }
@@ -244,10 +157,6 @@ internal sealed class ClusterMonitor : IDisposable
             Evaluate();
         }
     }
-
-    private IReadOnlyList<EndpointSnapshot> GetEndpointsDueForSampling() =>
-        _storageSampler.GetDueEndpoints(
-            [.. _latest.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics || e.NeedsQuota).Select(e => e.Probes)]);
 
     private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
         _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
@@ -284,15 +193,15 @@ internal sealed class ClusterMonitor : IDisposable
 
     private ClusterState CreateState(ClusterSnapshot probes)
     {
-        var snapshot = _processSampler.AttachSamples(_storageSampler.AttachSamples(probes));
-        var state = _evaluator.Evaluate(snapshot, _time.Now()) with
+        var now = _time.Now();
+        var snapshot = probes with { Endpoints = [.. probes.Endpoints.Select(e => _peerPortProbe.Attach(_sampler.Attach(e, now)))] };
+        var state = _sampler.Attach(_evaluator.Evaluate(snapshot, now), now) with
         {
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
             CredentialErrors = _cluster.Credentials.Errors,
             ThrottledRatio = _cluster.Pauses.Throttling.GetThrottledFraction(),
             Backups = _backupProbe.States,
-            PeerTraffic = _peerSampler.Latest,
-            HealthyFsyncs = _fsyncSampler.Latest,
+            IsSingleCheck = _isSingleCheck,
         };
         return state with { HashComparison = _hashProbe.Update(state) };
     }

@@ -34,6 +34,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
     private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
     private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
+    private Instant? _checkEndedAt; // When the probes of a one-off check last completed, on the unpaused clock.
 
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
@@ -81,6 +82,16 @@ internal sealed class ClusterProber : IDisposable
         {
             await _clusterProbe.CheckAsync(cancellationToken);
         }
+
+        _checkEndedAt = _cluster.Pauses.GetUnpausedTime();
+    }
+
+    /// <summary>Repeats the probe round of a one-off check against some of the endpoints.</summary>
+    public async Task RepeatCheckAsync(IReadOnlyList<EndpointAddress> addresses, CancellationToken cancellationToken)
+    {
+        var probers = _endpoints.FindAll(e => addresses.Contains(e.Endpoint.Address));
+        await Task.WhenAll(probers.Select(e => e.RepeatCheckAsync(cancellationToken)));
+        _checkEndedAt = probers.Count > 0 ? _cluster.Pauses.GetUnpausedTime() : _checkEndedAt;
     }
 
     /// <summary>Runs one probe round against an endpoint that was discovered during the first round.</summary>
@@ -107,6 +118,7 @@ internal sealed class ClusterProber : IDisposable
             _endpointLoops.Remove(prober, out var loop);
             await loop!.StopAsync();
             _cluster.Identity.Remove(address.Label);
+            _cluster.MemberMetrics.Remove(address.Label);
             _observer(address, new ProbeEvent.ProbingStopped());
             prober.Dispose();
         }
@@ -115,7 +127,9 @@ internal sealed class ClusterProber : IDisposable
     public ClusterSnapshot GetSnapshot()
     {
         var operations = _clusterProbe.GetSnapshots();
-        var since = _cluster.Pauses.GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout;
+
+        // The results of a one-off check do not age while it waits for samples.
+        var since = (_checkEndedAt ?? _cluster.Pauses.GetUnpausedTime()) - _cluster.Probe.Interval - _cluster.Probe.Timeout;
         var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
         return new ClusterSnapshot
@@ -176,6 +190,7 @@ internal sealed class ClusterProber : IDisposable
     {
         _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
         _cluster.Identity.Add(address.Label);
+        _cluster.MemberMetrics.Register(address.Label);
         var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));

@@ -36,8 +36,9 @@ internal sealed class EndpointProber : IDisposable
 
     public ProbeResult? LastGet => _getState.Last;
 
-    /// <inheritdoc cref="OperationState.MinLatency"/>
-    public TimeSpan MinGetLatency => _getState.MinLatency;
+    /// <summary>The estimated network latency of a put through this endpoint.</summary>
+    public TimeSpan BaselineLatency =>
+        NetworkBaseline.Estimate(_getState.MinLatency, Endpoint.MemberList.MinRoundTrip, Endpoint.Cluster.MemberMetrics);
 
     /// <summary>The watch probe, which expects an event for each cluster put. Null if it is disabled.</summary>
     public WatchProbe? Watch => _optionalProbes.Watch;
@@ -105,6 +106,15 @@ internal sealed class EndpointProber : IDisposable
         }
 
         await peerCertificateTask;
+    }
+
+    /// <summary>Repeats a one-off probe round. The reads go first, so that they do not wait for the commit of this round's put.</summary>
+    public async Task RepeatCheckAsync(CancellationToken cancellationToken)
+    {
+        foreach (var group in _probes.GroupBy(o => o.State.Operation == ProbeOperation.Put).OrderBy(group => group.Key))
+        {
+            await Task.WhenAll(group.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        }
     }
 
     /// <summary>
@@ -227,7 +237,7 @@ internal sealed class EndpointProber : IDisposable
     private ProbeResult CompleteAttempt(ProbeOperation operation, ProbeResult result)
     {
         Endpoint.Member.RecordIds(result.Response?.ClusterId, result.Response?.MemberId);
-        return operation == ProbeOperation.Put ? result with { BaselineLatency = MinGetLatency } : result;
+        return operation == ProbeOperation.Put ? result with { BaselineLatency = BaselineLatency } : result;
     }
 
     /// <summary>

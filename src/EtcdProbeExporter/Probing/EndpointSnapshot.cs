@@ -133,6 +133,8 @@ internal sealed record EndpointSnapshot
     /// <summary>Whether the result of a scheduled operation has expired. The watch has no result while cluster puts fail.</summary>
     public bool HasOverdueProbe => Operations.Any(o => o.IsOverdue && o.Operation != ProbeOperation.Watch);
 
+    public SlowPutHistory SlowPuts => FindOperation(ProbeOperation.Put)?.SlowPuts ?? default;
+
     public OperationSnapshot? FindOperation(ProbeOperation operation)
     {
         for (var i = 0; i < Operations.Count; i++) // Avoids LINQ allocations: this runs about a dozen times per evaluation.

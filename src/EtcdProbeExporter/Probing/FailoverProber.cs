@@ -214,7 +214,7 @@ internal sealed partial class FailoverProber
                 return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
             }
 
-            return operation == ProbeOperation.Put ? success with { BaselineLatency = winner.MinGetLatency } : success;
+            return operation == ProbeOperation.Put ? success with { BaselineLatency = winner.BaselineLatency } : success;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -28,12 +28,27 @@ internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, I
 /// </summary>
 internal sealed class MemberListProbe(RotatingConnection connection, MemberTracker member, TimeSpan timeout, TimeProvider time)
 {
+    private const int MaxRoundTrips = 12;
+
     private static readonly TimeSpan MaxPollInterval = TimeSpan.FromSeconds(5);
 
     private readonly Lock _lock = new();
+    private readonly Queue<TimeSpan> _roundTrips = new(MaxRoundTrips);
     private int _isCheckingLiveness;
     private MemberListResponse? _cachedResponse;
     private IReadOnlyList<ClusterMember> _cachedMembers = [];
+
+    /// <summary>The fastest of the recent responses, which is the round-trip time to the member. Null if there has been none.</summary>
+    public TimeSpan? MinRoundTrip
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _roundTrips.Count > 0 ? _roundTrips.Min() : null;
+            }
+        }
+    }
 
     /// <summary>
     /// Returns the polling interval: five probe intervals, capped at five seconds but never shorter than one probe interval. That is enough
@@ -57,6 +72,14 @@ internal sealed class MemberListProbe(RotatingConnection connection, MemberTrack
         if (response.IsOk || !isValidation)
         {
             member.RecordMemberList(response.IsOk ? GetCachedMembers(response.Message) : null, isUnresponsive, sentAt, time.Now());
+        }
+
+        if (!isUnresponsive && response.Timing is var (startedAt, endedAt))
+        {
+            lock (_lock)
+            {
+                _roundTrips.EnqueueBounded(endedAt - startedAt, MaxRoundTrips);
+            }
         }
 
         return response.IsOk;

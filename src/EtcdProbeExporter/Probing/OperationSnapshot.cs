@@ -52,4 +52,7 @@ internal sealed record OperationSnapshot(
     /// attempt was still in flight.
     /// </summary>
     public IReadOnlyList<TickRecord> RecentTicks { get; init; } = [];
+
+    /// <summary>Which of the recent puts were slow. It is empty for other operations.</summary>
+    public SlowPutHistory SlowPuts { get; init; }
 }

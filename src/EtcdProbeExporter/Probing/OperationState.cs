@@ -26,6 +26,7 @@ internal sealed class OperationState(
     private readonly Lock _lock = new();
     private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
     private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
+    private SlowPutHistory _slowPuts;
     private long _inFlightSinceTicks = NotInFlight;
     private ProbeResult? _last;
     private FailureReason? _lastFailure; // Outlives _last, so that an expired failure is not logged again when it recurs.
@@ -193,6 +194,7 @@ internal sealed class OperationState(
                 LastSuccessAt = _lastSuccessAt,
                 TimeoutsSinceSuccess = _timeoutsSinceSuccess,
                 RecentTicks = _recentTicks,
+                SlowPuts = _slowPuts,
             };
         }
     }
@@ -217,6 +219,7 @@ internal sealed class OperationState(
                 AddTick(new TickRecord(GetOutcome(result.Failure), result.SentAt)); // An exporter bug is not evidence about etcd.
             }
 
+            _slowPuts = operation == ProbeOperation.Put ? _slowPuts.Add(result) : default;
             if (result.Succeeded)
             {
                 _lastSuccessAtUtc = result.EndedAtUtc;
@@ -235,7 +238,7 @@ internal sealed class OperationState(
             if (_confirmedAt is { } confirmedAt && expiry.HasExpiredDespitePauses(confirmedAt, startedAt))
             {
                 MarkOverdue();
-                _recentTicks = [];
+                (_recentTicks, _slowPuts) = ([], default);
             }
         }
     }
@@ -278,7 +281,7 @@ internal sealed class OperationState(
         // Ticks expire separately, because a blocked attempt produces no result but keeps adding skipped ticks.
         if (_recentTicks.Length > 0 && expiry.HasExpired(_lastTickAt))
         {
-            _recentTicks = [];
+            (_recentTicks, _slowPuts) = ([], default);
         }
     }
 

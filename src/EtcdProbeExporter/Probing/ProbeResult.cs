@@ -46,10 +46,7 @@ internal readonly record struct ProbeResult
     /// <summary>The wall-clock time of completion. It is for display only and is never used in evaluation.</summary>
     public DateTimeOffset EndedAtUtc { get => new(_endedAtUtcTicks, TimeSpan.Zero); init => _endedAtUtcTicks = value.UtcTicks; }
 
-    /// <summary>
-    /// For a put, the part of the duration that is network latency, estimated as <see cref="OperationState.MinLatency"/> of the endpoint's
-    /// linearizable reads. Those reads take the same path (member, leader, quorum and back) but do not wait for a disk.
-    /// </summary>
+    /// <summary>For a put, the part of the duration that is network latency. See <see cref="NetworkBaseline"/>.</summary>
     public TimeSpan BaselineLatency { get; init; }
 
     /// <summary>

@@ -6,18 +6,42 @@ namespace EtcdProbeExporter.Probing;
 /// </summary>
 internal sealed record ProcessSample
 {
+    /// <summary>The outcome of the latest request to a separate metrics listener while the client port does not respond.</summary>
+    public PortOutcome MetricsPort { get; init; }
+
+    /// <summary>The outcome of the latest TLS handshake with the peer port while the client port does not respond.</summary>
+    public PortOutcome PeerPort { get; init; }
+
     /// <summary>Whether the metrics listener or the peer port responded while the client port did not.</summary>
-    public bool IsRunning { get; init; }
+    public bool IsRunning => !Has(PortOutcome.Pending) && Has(PortOutcome.Responded);
 
     /// <summary>
     /// Whether neither port responds, and one that responded earlier for the same process now times out. This is evidence of a hung
     /// process. A process that is still starting also does not respond, but its ports have not responded before.
     /// </summary>
-    public bool HasStoppedResponding { get; init; }
+    public bool HasStoppedResponding => !Has(PortOutcome.Pending) && !Has(PortOutcome.Responded) && Has(PortOutcome.StoppedResponding);
 
     /// <summary>The value of <c>etcd_server_has_leader</c> while the client port does not respond, or null if it is unavailable.</summary>
     public bool? HasLeader { get; init; }
 
     /// <summary>The value of <c>process_start_time_seconds</c>, or null if it is unavailable.</summary>
     public double? StartTimeSeconds { get; init; }
+
+    private bool Has(PortOutcome outcome) => MetricsPort == outcome || PeerPort == outcome;
+}
+
+/// <summary>The outcome of a request to one of a member's other ports.</summary>
+internal enum PortOutcome
+{
+    NotContacted,
+
+    /// <summary>The first request has not completed.</summary>
+    Pending,
+
+    Responded,
+
+    Failed,
+
+    /// <summary>The request timed out, although the port had responded since the latest reconnection.</summary>
+    StoppedResponding,
 }

@@ -51,7 +51,7 @@ internal static class LatencyStrip
         : Math.Clamp((int)Math.Round((Math.Log10(Math.Max(probe.Duration.TotalMilliseconds, 0.1)) + 1) * 4.5) + 2, 2, Height);
 
     private static string GetCssClass(ProbeResult probe) =>
-        probe.Failure is not null ? "failed" : probe.Duration >= EndpointFindings.SlowWriteNoteThreshold ? "slow" : "ok";
+        probe.Failure is not null ? "failed" : probe.Duration >= SlowPutHistory.DelayedLatency ? "slow" : "ok";
 
     private static string FormatTooltip(ProbeOperation operation, ProbeResult probe) =>
         $"{probe.EndedAtUtc.UtcDateTime:HH:mm:ss} {DisplayFormat.FormatOperation(operation)} "

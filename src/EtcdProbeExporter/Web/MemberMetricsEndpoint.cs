@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Globalization;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Web;
 
@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Web;
 /// Serves <c>/etcd/metrics</c>, which fetches a member's own metrics with the cluster's TLS credentials and relays them unchanged. The
 /// caller selects a probed endpoint and cannot supply an arbitrary address, so this is not an open proxy. The body is streamed in blocks.
 /// If the member's response is truncated or too large, the client connection is aborted so that a partial scrape is not mistaken for a
-/// complete one.
+/// complete one. A complete response also becomes a sample in the member's history.
 /// </summary>
 internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
 {
@@ -46,7 +46,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
         deadline.CancelAfter(timeout);
         try
         {
-            await FetchAndRelayAsync(context, clusterContext, probed.Probes.Address, deadline.Token);
+            await FetchAndRelayAsync(context, clusterContext, probed.Probes, deadline.Token);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
@@ -82,8 +82,9 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
     }
 
     private async Task FetchAndRelayAsync(
-        HttpContext context, ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
+        HttpContext context, ClusterContext cluster, EndpointSnapshot probed, CancellationToken cancellationToken)
     {
+        var endpoint = probed.Address;
         using var lease = await _limiter.AcquireAsync(cluster.Name, endpoint.Label, cancellationToken);
         if (!lease.IsAcquired)
         {
@@ -93,6 +94,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
             return;
         }
 
+        var requestedAt = cluster.Time.Now();
         using var upstream =
             await MemberMetricsResponse.FetchAsync(cluster, endpoint, context.Request.Headers.Accept.ToString(), cancellationToken);
         if (upstream.Error is { } error)
@@ -102,11 +104,17 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
         }
 
         using var block = MemoryPool<byte>.Shared.Rent(BlockSize);
-        await RelayAsync(context.Response, upstream, block.Memory[..BlockSize], cancellationToken);
+        var scrape = RelayedScrape.Start(upstream, cluster.MemberMetrics.Get(endpoint.Label), requestedAt, cluster.Time.Now());
+        await RelayAsync(context.Response, upstream, scrape, block.Memory[..BlockSize], cancellationToken);
+        if (scrape?.Complete() is { } sample)
+        {
+            cluster.MemberMetrics.Add(endpoint.Label, sample with { Status = probed.Status });
+        }
     }
 
     private static async Task RelayAsync(
-        HttpResponse response, MemberMetricsResponse upstream, Memory<byte> block, CancellationToken cancellationToken)
+        HttpResponse response, MemberMetricsResponse upstream, RelayedScrape? scrape, Memory<byte> block,
+        CancellationToken cancellationToken)
     {
         var total = 0L;
         int length;
@@ -134,6 +142,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
                 await response.StartAsync(CancellationToken.None);
             }
 
+            scrape?.Append(block.Span[..length]);
             await response.Body.WriteAsync(block[..length], cancellationToken);
         }
         while (length == block.Length);

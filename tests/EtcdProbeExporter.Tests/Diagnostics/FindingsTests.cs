@@ -43,7 +43,7 @@ public sealed class FindingsTests
     [Theory]
     [InlineData(160, 150, null)]
     [InlineData(90, 0, null)]
-    [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms, and the fastest recent read took 150 ms")]
+    [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms, of which up to 150 ms is network delay")]
     [InlineData(110, 0, "a put through m1:2379 (m1) took 110 ms")]
     public void Write_is_slow_only_by_its_latency_above_the_baseline(int latencyMs, int baselineMs, string? expected)
     {

@@ -12,17 +12,18 @@ public sealed class MemberMetricsSampleTests
         "# TYPE etcd_disk_defrag_inflight gauge\netcd_disk_defrag_inflight 0\netcd_disk_wal_fsync_duration_seconds_count 7", false, 7)]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 7\netcd_disk_wal_fsync_duration_seconds_sum 9\n", null, 7)]
     public async Task Defragmentation_and_wal_fsync_metrics_are_parsed(string text, bool? defragmenting, double fsyncs) =>
-        (await ParseAsync(text)).Should().BeEquivalentTo(
-            // Without buckets, every fsync counts as slow.
-            new MemberMetricsSample(At(3), defragmenting, fsyncs) { SlowDiskOperations = fsyncs });
+        (await ParseAsync(text)).Should().BeEquivalentTo(new MemberMetricsSample(At(3), defragmenting, fsyncs));
 
     [Fact]
     public async Task Slow_disk_operations_are_those_above_the_64_ms_bucket_of_both_histograms() => (await ParseAsync("""
         etcd_disk_backend_commit_duration_seconds_bucket{le="0.032"} 1
         etcd_disk_backend_commit_duration_seconds_bucket{le="0.064"} 8
+        etcd_disk_backend_commit_duration_seconds_bucket{le="0.128"} 10
+        etcd_disk_backend_commit_duration_seconds_sum 0.5
         etcd_disk_backend_commit_duration_seconds_count 10
         etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064"} 70
         etcd_disk_wal_fsync_duration_seconds_bucket{le="0.128"} 99
+        etcd_disk_wal_fsync_duration_seconds_sum 5
         etcd_disk_wal_fsync_duration_seconds_count 100
         """))!.SlowDiskOperations.Should().Be(32);
 
@@ -96,7 +97,7 @@ public sealed class MemberMetricsSampleTests
 
     private static async Task<MemberMetricsSample?> ParseAsync(string text)
     {
-        var builder = new MemberMetricsSample.Builder();
+        var builder = new MemberMetricsParser();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
         await MetricLineReader.ReadAsync(body, builder.AddLine, CancellationToken.None);
         return builder.Build(At(3));
@@ -105,7 +106,7 @@ public sealed class MemberMetricsSampleTests
     [Fact]
     public void Last_value_wins_for_duplicate_metric_lines()
     {
-        var builder = new MemberMetricsSample.Builder();
+        var builder = new MemberMetricsParser();
         string[] lines =
         [
             "etcd_disk_defrag_inflight 1", "etcd_disk_wal_fsync_duration_seconds_count 7",
@@ -116,7 +117,6 @@ public sealed class MemberMetricsSampleTests
             builder.AddLine(System.Text.Encoding.UTF8.GetBytes(line));
         }
 
-        builder.Build(At(1)).Should()
-            .BeEquivalentTo(new MemberMetricsSample(At(1), true, 8) { SlowDiskOperations = 8 });
+        builder.Build(At(1)).Should().BeEquivalentTo(new MemberMetricsSample(At(1), true, 8));
     }
 }

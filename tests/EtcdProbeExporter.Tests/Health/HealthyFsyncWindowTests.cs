@@ -1,7 +1,7 @@
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Reports;
+using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Health;
 
@@ -13,32 +13,24 @@ public sealed class HealthyFsyncWindowTests
     [InlineData(9, false)] // The put predates the first sample.
     [InlineData(12, false)] // An fsync from that time may not have completed.
     public void Disk_is_ruled_out_for_a_slow_put_between_samples_without_slow_fsyncs(int sent, bool isDiskRuledOut) =>
-        CreateWindow(last => last).ContainsSlowPut(Endpoint(sent)).Should().Be(isDiskRuledOut);
+        CreateWindow((0.001, 14))!.ContainsSlowPut(Endpoint(sent)).Should().Be(isDiskRuledOut);
 
     [Fact]
     public void Disk_is_not_ruled_out_after_a_slow_fsync_on_any_member() =>
-        CreateWindow(last => last with { SlowDiskOperations = 1 }).ContainsSlowPut(Endpoint(11)).Should().BeFalse();
+        CreateWindow((0.001, 13), (0.1, 1)).Should().BeNull();
 
     [Fact]
-    public void Disk_is_not_ruled_out_when_a_wal_stops_advancing() =>
-        CreateWindow(last => last with { WalFsyncs = 12 }).ContainsSlowPut(Endpoint(11)).Should().BeFalse();
+    public void Disk_is_not_ruled_out_when_a_wal_stops_advancing() => CreateWindow((0.001, 12)).Should().BeNull();
 
     [Fact]
     public void Disk_is_not_ruled_out_while_status_is_blocked() =>
-        CreateWindow(last => last).ContainsSlowPut(Endpoint(11, statusInFlight: 2)).Should().BeFalse();
+        CreateWindow((0.001, 14))!.ContainsSlowPut(Endpoint(11, statusInFlight: 2)).Should().BeFalse();
 
-    /// <param name="change">Modifies the last sample of the second member.</param>
-    private static HealthyFsyncWindow CreateWindow(Func<MemberMetricsSample, MemberMetricsSample> change)
+    /// <param name="lastFsyncs">The fsyncs in the last sample of the second member.</param>
+    private static HealthyFsyncWindow? CreateWindow(params (double Seconds, int Count)[] lastFsyncs)
     {
-        HealthyFsyncWindow? window = null;
-        for (var second = 10; second <= 14; second += 2)
-        {
-            var sample = new MemberMetricsSample(At(second), false, WalFsyncs: second);
-            var samples = new Dictionary<string, MemberMetricsSample> { ["m1"] = sample, ["m2"] = second == 14 ? change(sample) : sample };
-            window = HealthyFsyncWindow.Update(window, samples, sample.RequestedAt);
-        }
-
-        return window!;
+        var earlier = History(Sample(10, (0.001, 10)), Sample(12, (0.001, 12)));
+        return HealthyFsyncWindow.From([earlier.Add(Sample(14, (0.001, 14))), earlier.Add(Sample(14, lastFsyncs))]);
     }
 
     private static EndpointSnapshot Endpoint(int sent, int statusInFlight = 0)

@@ -13,7 +13,7 @@ public sealed class PeerTrafficSamplesTests
     [Fact]
     public void Received_peer_bytes_are_parsed_by_sender_id()
     {
-        var reader = new MemberMetricsSample.Builder();
+        var reader = new MemberMetricsParser();
         string[] lines =
         [
             "etcd_disk_wal_fsync_duration_seconds_count 1",

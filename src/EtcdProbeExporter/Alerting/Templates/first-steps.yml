@@ -15,7 +15,7 @@ EtcdAlarmNoSpace:
   fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
   otherwise: "Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
 EtcdBackendCommitSlow:
-  otherwise: "Find and stop other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+  otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
 EtcdBackupOld:
   not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
   otherwise: "Take a manual backup of cluster {cluster} with etcdctl snapshot save. Then find out why the scheduled backup is missing."
@@ -171,7 +171,7 @@ EtcdVersionsDiffer:
   loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade one member at a time to the fixed patch release or later."
   otherwise: "Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
 EtcdWalFsyncSlow:
-  otherwise: "Find and stop other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+  otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
 EtcdWatchStalled:
   otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
 EtcdWatchStarved:

@@ -10,7 +10,9 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
         Usage: etcd-probe-exporter check [flags] [-o json]
 
         Runs one round of probes against every endpoint and each cluster. Prints a
-        table like etcdctl endpoint status, with latencies and findings.
+        table like etcdctl endpoint status, with latencies and findings, and each
+        member's own measurements. If something is slow, check observes the cluster for
+        a few seconds longer.
 
         By default, check writes one small key per endpoint under /etcd-probe/. Use
         --write none for a read-only check.

@@ -28,7 +28,7 @@ internal static class CheckRunner
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var configuration = loaded.Configuration;
-        var clusters = new List<ClusterContext>();
+        var (clusters, limits) = (new List<ClusterContext>(), new FleetLimits());
         foreach (var cluster in configuration.Clusters)
         {
             var (credentials, error) = ClusterCredentials.Load(cluster, NullLogger.Instance);
@@ -40,7 +40,7 @@ internal static class CheckRunner
 
             // The watch and lease probes need to run continuously, so a single round omits them.
             var probe = cluster.Probe with { Watch = false, Lease = false, ConnectTimeout = configuration.Check.DialTimeout };
-            clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment));
+            clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment) with { Limits = limits });
         }
 
         var startedAt = environment.Time.GetTimestamp();

@@ -49,7 +49,7 @@ internal static partial class EndpointCauses
             StopsWrites = true,
             Condition = static (_, cluster) => cluster.View.Voters is { Count: > 0 } voters && voters.All(voter =>
                 voter.Endpoint?.Probes is { Status: { Alarms.Count: > 0 } status } probes
-                    && status.DbSize < DatabaseQuota.Find(probes) * EndpointFindings.QuotaLowRatio),
+                    && status.DbSize < DatabaseQuota.Find(probes) * MemberThresholds.QuotaLowRatio),
         };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.Free, RemediationTarget.Space)
@@ -68,7 +68,7 @@ internal static partial class EndpointCauses
         RequiredEvidence = "A NOSPACE alarm, and less than 80% of the quota is in use.",
         Condition = static (endpoint, _) => endpoint.Probes.Status is { DbSizeInUse: > 0 } status
             && status.DbSizeInUse < Math.Min(status.DbSize, DatabaseQuota.Find(endpoint.Probes) ?? status.DbSize)
-                * EndpointFindings.QuotaLowRatio,
+                * MemberThresholds.QuotaLowRatio,
     };
 
     public static readonly Cause CorruptAlarmWithHashMismatch =
@@ -129,7 +129,7 @@ internal static partial class EndpointCauses
         && (sample.Status.Alarms.Count > 0
             ? GetMembersPastAlarm(endpoint, cluster).Any()
             : sample.SentAt > endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last?.EndedAt
-                && !(sample.Status.DbSize >= DatabaseQuota.Find(endpoint.Probes) * EndpointFindings.QuotaLowRatio));
+                && !(sample.Status.DbSize >= DatabaseQuota.Find(endpoint.Probes) * MemberThresholds.QuotaLowRatio));
 
     /// <summary>Returns the members that have applied more entries than this one and report no alarm.</summary>
     private static IEnumerable<EndpointHealth> GetMembersPastAlarm(EndpointHealth endpoint, ClusterState cluster) =>

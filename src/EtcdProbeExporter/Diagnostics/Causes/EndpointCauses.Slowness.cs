@@ -14,12 +14,12 @@ internal static partial class EndpointCauses
     // The endpoint stays in the slow state until ten ticks have succeeded again.
     public static readonly Cause RecoveringFromSlow = new("slow_no_more", AlertCatalog.ProbeSlowWrites, RemediationAction.Wait)
     {
-        RequiredEvidence = "The last three probes of every operation succeeded.",
+        RequiredEvidence = "The last three probes of every operation succeeded, and none of the puts took a second.",
         PresentTense = "was slow and is recovering",
         PastTense = "was slow",
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
-        Condition = static (endpoint, _) => endpoint.Probes.Operations.All(
+        Condition = static (endpoint, _) => !endpoint.Probes.SlowPuts.IsStillSlow && endpoint.Probes.Operations.All(
             operation => operation.InFlightDuration < MaxInFlightWhileRecovering
                 && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
     };
@@ -74,9 +74,10 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Vague,
     };
 
-    /// <summary>Whether the member's metrics recently showed a slow WAL fsync or backend commit.</summary>
+    /// <summary>Whether the member's metrics recently showed a slow fsync or commit that a lack of CPU does not explain.</summary>
     public static bool HasSlowDisk(EndpointHealth endpoint, ClusterState cluster) =>
-        cluster.HealthyFsyncs?.SlowDisks.ContainsKey(endpoint.Label) == true;
+        endpoint.Probes.Metrics is { HasSlowDiskOperations: true } metrics
+        && !MemberThresholds.WaitsForCpu(metrics, cluster.Endpoints.Select(e => e.Probes.Metrics));
 
     /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>
     public static bool IsSlowDespiteFastDisks(EndpointHealth endpoint, ClusterState cluster) =>

@@ -54,6 +54,16 @@ internal static class LatentCauses
 
     public static readonly Cause SlowPeerNetwork = new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
 
+    public static readonly Cause SlowWalFsync =
+        new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk);
+
+    public static readonly Cause SlowBackendCommit =
+        new("slow_disk", AlertCatalog.BackendCommitSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk);
+
+    public static readonly Cause HighPeerRoundTrip = new("slow_peers", AlertCatalog.PeerNetworkSlow, RemediationAction.Look);
+
+    public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Look);
+
     public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Look);
 
     public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Look);

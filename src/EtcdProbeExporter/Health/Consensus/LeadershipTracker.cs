@@ -6,6 +6,11 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// <summary>Tracks what a single cluster view cannot show: the previous leader, term increases, and time without a leader.</summary>
 internal sealed class LeadershipTracker
 {
+    /// <summary>The range of the EtcdFrequentLeaderChanges alert.</summary>
+    public static readonly TimeSpan ElectionRetention = TimeSpan.FromMinutes(15);
+
+    private const int MaxElections = 100;
+
     private readonly Dictionary<string, (ulong MemberId, ulong Term)> _terms = new(StringComparer.Ordinal);
     private ulong? _maxTerm;
     private Instant? _lastUpdatedAt;
@@ -16,18 +21,29 @@ internal sealed class LeadershipTracker
     /// <summary>The leader before <see cref="LastLeader"/>, or null if there was none.</summary>
     public LeaderClaim? PreviousLeader { get; private set; }
 
+    /// <summary>When each of the recent elections was seen, oldest first. Several can take place between two probes.</summary>
+    public IReadOnlyList<Instant> RecentElections { get; private set; } = [];
+
     /// <summary>Processes the next cluster view and returns the changes since the previous one.</summary>
     public LeadershipChanges Update(ClusterView view, Instant now, DateTimeOffset at = default)
     {
         var leaderChanged = RecordLeaderAndCheckChange(view.Leader, at);
-        var termIncreased = RecordMaxTermAndCheckIncrease(view.MaxTerm);
+        var elections = RecordMaxTerm(view.MaxTerm);
+        if (elections > 0 || (RecentElections is [var oldest, ..] && now - oldest > ElectionRetention))
+        {
+            RecentElections =
+            [
+                .. RecentElections.Where(seenAt => now - seenAt <= ElectionRetention).Concat(Enumerable.Repeat(now, elections))
+                    .TakeLast(MaxElections),
+            ];
+        }
 
         // Time counts as leaderless only while members respond, because a lack of responses says nothing about the leader.
         var isLeaderless = view.HasLeader == false && view.Members.Count > 0;
         var leaderlessDuration = isLeaderless && _lastUpdatedAt is { } last ? now - last : TimeSpan.Zero;
         _lastUpdatedAt = now;
         return new LeadershipChanges(
-            leaderChanged, termIncreased, leaderlessDuration, [.. view.Members.Where(RecordTermAndCheckIncrease).Select(s => s.Endpoint)]);
+            leaderChanged, elections > 0, leaderlessDuration, [.. view.Members.Where(RecordTermAndCheckIncrease).Select(s => s.Endpoint)]);
     }
 
     /// <summary>Forgets all leaders and terms. Call this after the cluster is restored or replaced, because its terms start over.</summary>
@@ -35,6 +51,7 @@ internal sealed class LeadershipTracker
     {
         _terms.Clear();
         _maxTerm = null;
+        RecentElections = [];
         LastLeader = null;
         PreviousLeader = null;
     }
@@ -53,17 +70,17 @@ internal sealed class LeadershipTracker
         return lastLeader is not null;
     }
 
-    // The first term that is seen is not an increase.
-    private bool RecordMaxTermAndCheckIncrease(ulong? reportedTerm)
+    // Returns the increase of the term. The first term that is seen is not an increase.
+    private int RecordMaxTerm(ulong? reportedTerm)
     {
         if (reportedTerm is not { } term)
         {
-            return false;
+            return 0;
         }
 
         var knownTerm = _maxTerm ?? term;
         _maxTerm = Math.Max(knownTerm, term);
-        return term > knownTerm;
+        return (int)Math.Min(_maxTerm.Value - knownTerm, MaxElections);
     }
 
     private bool RecordTermAndCheckIncrease(StatusSample sample)

@@ -8,6 +8,7 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Etcd;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -471,19 +472,15 @@ public sealed class CauseDefinitionTests
         TestClusters.CreateState(
             [first, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))]);
 
-    /// <summary>Adds two samples of the endpoint's metrics, between which it counted a slow fsync.</summary>
-    private static ClusterState WithSlowDisk(ClusterState cluster, string endpoint)
+    /// <summary>Adds metrics in which the endpoint's member recently counted a slow fsync.</summary>
+    private static ClusterState WithSlowDisk(ClusterState cluster, string endpoint) => cluster with
     {
-        HealthyFsyncWindow? window = null;
-        for (var i = 0; i < 2; i++)
-        {
-            var sample = new MemberMetricsSample(At(i), false, i) { SlowDiskOperations = i };
-            window = HealthyFsyncWindow.Update(
-                window, new Dictionary<string, MemberMetricsSample> { [endpoint] = sample }, sample.RequestedAt);
-        }
-
-        return cluster with { HealthyFsyncs = window };
-    }
+        Endpoints =
+        [
+            .. cluster.Endpoints.Select(e =>
+                e.Label == endpoint ? e with { Probes = e.Probes with { Metrics = new() { HasSlowDiskOperations = true } } } : e),
+        ],
+    };
 
     private static (string Cause, string Step) GetCauseAndStep(ClusterState cluster)
     {

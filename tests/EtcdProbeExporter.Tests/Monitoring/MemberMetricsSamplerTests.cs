@@ -5,6 +5,7 @@ using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;
@@ -15,9 +16,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Monitoring;
 
-/// <summary>Tests how often a member's metrics are fetched, and how invalid responses are handled.</summary>
-public sealed class StorageSamplerTests
+/// <summary>Tests which samples explain a stall, which figures are shown, and how invalid responses are handled.</summary>
+public sealed class MemberMetricsSamplerTests
 {
+    private const EndpointState WriteStalled = EndpointState.WriteStalled;
     private const string Metrics = "etcd_disk_defrag_inflight 1\netcd_disk_wal_fsync_duration_seconds_count 7\n";
 
     private readonly ManualTimeProvider _time = new();
@@ -67,6 +69,7 @@ public sealed class StorageSamplerTests
 
         GetSamples(sampler, WithLeader(0))!.Samples.Should().ContainSingle();
         GetSamples(sampler, WithLeader(2)).Should().BeNull();
+        _time.Advance(TimeSpan.FromMilliseconds(10));
         GetDueEndpoints(sampler, WithLeader(2)).Should().ContainSingle("sampling restarts immediately");
     }
 
@@ -107,19 +110,70 @@ public sealed class StorageSamplerTests
     }
 
     [Fact]
-    public void Only_stalled_endpoints_are_due_for_sampling()
+    public async Task Samples_from_before_a_stall_are_not_evidence_about_it()
     {
-        var sampler = new StorageSampler(CreateContext(TestClusters.CreateEndpoint(1, null).Address));
-        IReadOnlyList<EndpointSnapshot> endpoints =
-            [TestClusters.CreateEndpoint(1, null), TestClusters.CreateEndpoint(2, null), TestClusters.CreateEndpoint(3, null)];
+        await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
+        var (sampler, endpoint) = CreateSampler(member);
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+        _time.Advance(TimeSpan.FromSeconds(2));
 
-        GetDueLabels("m1:2379", "m3:2379").Should().Equal("m1:2379", "m3:2379");
-        GetDueLabels("m1:2379", "m2:2379", "m3:2379").Should().Equal(["m2:2379"], "the other endpoints were just sampled");
-        GetDueLabels("m3:2379").Should().BeEmpty();
-        GetDueLabels("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "the member recovered in between, so this is a new stall");
+        GetDueEndpoints(sampler, endpoint).Should().ContainSingle();
 
-        IEnumerable<string> GetDueLabels(params string[] stalled) =>
-            sampler.GetDueEndpoints([.. endpoints.Where(e => stalled.Contains(e.Address.Label))]).Select(e => e.Address.Label);
+        GetSamples(sampler, endpoint)!.Samples.Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task Member_is_not_fetched_again_while_a_fetch_is_running()
+    {
+        await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
+        var (sampler, endpoint) = CreateSampler(member);
+        GetDueEndpoints(sampler, endpoint).Should().ContainSingle();
+
+        _time.Advance(TimeSpan.FromSeconds(1.9));
+
+        GetDueEndpoints(sampler, endpoint).Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task Figures_survive_one_failed_fetch_and_then_give_way_to_the_error()
+    {
+        var status = 200;
+        await using var member = await TestServer.StartAsync(context =>
+        {
+            context.Response.StatusCode = status;
+            return context.Response.WriteAsync(Metrics);
+        });
+        var (sampler, endpoint) = CreateSampler(member);
+        endpoint = endpoint with { Kind = EndpointKind.Member };
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+        status = 503;
+        _time.Advance(TimeSpan.FromSeconds(5));
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+
+        sampler.Attach(endpoint, _time.Now()).Should().Match<EndpointSnapshot>(e => e.Metrics != null && e.MetricsError == null);
+        var later = sampler.Attach(endpoint, _time.Now() + TimeSpan.FromSeconds(15));
+        (later.Metrics, later.MetricsError!.Message).Should().Be((null, "returned HTTP 503 for the metrics request"));
+    }
+
+    [Theory]
+    [InlineData(nameof(EndpointKind.Member), "1", true, null)]
+    [InlineData(nameof(EndpointKind.Member), "2b", false, "returned the metrics of another member (2b)")]
+    [InlineData(nameof(EndpointKind.Gateway), "1", false, null)]
+    public async Task Figures_are_shown_only_for_the_member_that_they_describe(string kind, string id, bool isShown, string? error)
+    {
+        await using var member = await TestServer.StartAsync(
+            context => context.Response.WriteAsync($"{Metrics}etcd_server_id{{server_id=\"{id}\"}} 1\n"));
+        var (sampler, unknown) = CreateSampler(member);
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)) with
+        {
+            Address = unknown.Address,
+            Kind = Enum.Parse<EndpointKind>(kind),
+        };
+
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+
+        var attached = sampler.Attach(endpoint, _time.Now());
+        (attached.Metrics is not null, attached.MetricsError?.Message).Should().Be((isShown, error));
     }
 
     [Fact]
@@ -153,7 +207,7 @@ public sealed class StorageSamplerTests
         await stop.CancelAsync();
 
         await FluentActions.Awaiting(() => sampling).Should().ThrowAsync<OperationCanceledException>();
-        GetSamples(sampler, endpoint).Should().Be(StorageSamples.None);
+        GetSamples(sampler, endpoint).Should().BeEquivalentTo(StorageSamples.None);
         release.SetResult();
     }
 
@@ -184,7 +238,7 @@ public sealed class StorageSamplerTests
     }
 
     [Fact]
-    public async Task Sample_that_arrives_after_recovery_is_discarded()
+    public async Task Sample_of_a_member_that_is_not_stalled_is_no_stall_evidence()
     {
         await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
         var (sampler, endpoint) = CreateSampler(member);
@@ -201,7 +255,7 @@ public sealed class StorageSamplerTests
         peer.Start();
         var responding = RespondAsync($"HTTP/1.1 200 OK\r\n{new string('x', 1000)}\r\n\r\n");
         var address = EndpointAddress.Parse(peer.LocalEndpoint.ToString()!, false).Address;
-        var sampler = new StorageSampler(CreateContext(address!));
+        var sampler = new MemberMetricsSampler(CreateContext(address!));
         var endpoint = TestClusters.CreateEndpoint(1, null) with { Address = address! };
         GetDueEndpoints(sampler, endpoint);
 
@@ -219,21 +273,24 @@ public sealed class StorageSamplerTests
         }
     }
 
-    private static IReadOnlyList<EndpointSnapshot> GetDueEndpoints(StorageSampler sampler, params EndpointSnapshot[] stalled) =>
-        sampler.GetDueEndpoints(stalled);
+    /// <summary>Evaluates a cluster with the given stalled endpoints, and returns those that are due.</summary>
+    private static IReadOnlyList<DueSample> GetDueEndpoints(MemberMetricsSampler sampler, params EndpointSnapshot[] stalled) =>
+        sampler.GetDueSamples(TestClusters.Healthy() with { Endpoints = [.. stalled.Select(e => new EndpointHealth(e, WriteStalled))] });
 
-    private static StorageSamples? GetSamples(StorageSampler sampler, EndpointSnapshot endpoint) =>
-        sampler.AttachSamples(TestClusters.CreateSnapshot([endpoint])).Endpoints.Single().Storage;
+    private StorageSamples? GetSamples(MemberMetricsSampler sampler, EndpointSnapshot endpoint) =>
+        sampler.Attach(endpoint, _time.Now()).Storage;
 
-    private (StorageSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer member)
+    private (MemberMetricsSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer member)
     {
         var address = EndpointAddress.Parse(member.Address.Authority, false).Address;
-        return (new StorageSampler(CreateContext(address!)), TestClusters.CreateEndpoint(1, null) with { Address = address! });
+        return (new MemberMetricsSampler(CreateContext(address!)), TestClusters.CreateEndpoint(1, null) with { Address = address! });
     }
 
     private ClusterContext CreateContext(EndpointAddress endpoint)
     {
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint] };
-        return TestDependencies.CreateClusterContext(cluster, _time);
+        var context = TestDependencies.CreateClusterContext(cluster, _time);
+        context.MemberMetrics.Register(endpoint.Label);
+        return context;
     }
 }

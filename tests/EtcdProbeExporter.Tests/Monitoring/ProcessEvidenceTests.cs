@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
@@ -11,7 +12,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Monitoring;
 
-public sealed class ProcessSamplerTests
+/// <summary>Tests what a separate metrics listener shows about a process whose client port does not respond.</summary>
+public sealed class ProcessEvidenceTests
 {
     private readonly ManualTimeProvider _time = new();
     private volatile string? _hasLeader = "1"; // Null makes the metrics request time out.
@@ -45,11 +47,11 @@ public sealed class ProcessSamplerTests
 
         var sampled = await SampleAsync(sampler, endpoint with { ReconnectCount = reconnects }, EndpointState.Unresponsive);
 
-        sampled.Process.Should().Be(new ProcessSample { HasStoppedResponding = isHung });
+        (sampled.Process!.IsRunning, sampled.Process.HasStoppedResponding).Should().Be((false, isHung));
     }
 
     [Fact]
-    public async Task Healthy_member_is_sampled_once_per_connection()
+    public async Task Start_time_is_sampled_as_soon_as_a_member_reconnects()
     {
         await using var server = await TestServer.StartAsync(RespondAsync);
         var (sampler, endpoint) = CreateSampler(server);
@@ -58,7 +60,6 @@ public sealed class ProcessSamplerTests
         {
             var sampled = await SampleAsync(sampler, endpoint with { ReconnectCount = reconnects }, EndpointState.Healthy);
             sampled.Process.Should().Be(new ProcessSample { StartTimeSeconds = 1798279651.39 });
-            _time.Advance(TimeSpan.FromMinutes(1));
         }
 
         _requests.Should().Be(2);
@@ -73,18 +74,18 @@ public sealed class ProcessSamplerTests
         var state = TestClusters.Healthy();
         var view = state.View with { MemberList = [new ClusterMember(1, "m1", [], false) { PeerUrls = [advertised] }] };
 
-        (ProcessSampler.FindPeerUrl(state.Endpoints[0].Probes, view)?.ToString()).Should().Be(contacted);
+        (PeerPortProbe.FindPeerUrl(state.Endpoints[0].Probes, view)?.ToString()).Should().Be(contacted);
     }
 
-    private static async Task<EndpointSnapshot> SampleAsync(ProcessSampler sampler, EndpointSnapshot endpoint, EndpointState state)
+    private async Task<EndpointSnapshot> SampleAsync(MemberMetricsSampler sampler, EndpointSnapshot endpoint, EndpointState state)
     {
-        var cluster = TestClusters.CreateState([endpoint], stateOverrides: (1, state, null));
-        foreach (var due in sampler.GetDueEndpoints(cluster))
+        _time.Advance(TimeSpan.FromSeconds(1));
+        foreach (var due in sampler.GetDueSamples(TestClusters.CreateState([endpoint], stateOverrides: (1, state, null))))
         {
-            await sampler.SampleAsync(due.Probes, cluster.View, CancellationToken.None);
+            await sampler.SampleAsync(due.Endpoint, CancellationToken.None);
         }
 
-        return sampler.AttachSamples(cluster.Probes).Endpoints[0];
+        return sampler.Attach(endpoint, _time.Now());
     }
 
     private Task RespondAsync(HttpContext context)
@@ -101,11 +102,13 @@ public sealed class ProcessSamplerTests
             + "process_start_time_seconds 1.79827965139e+09\n");
     }
 
-    private (ProcessSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer server)
+    private (MemberMetricsSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer server)
     {
         var endpoint = TestClusters.CreateEndpoint(1, null);
         endpoint = endpoint with { Kind = EndpointKind.Member, Address = endpoint.Address with { MetricsUrl = server.Address } };
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint.Address] };
-        return (new ProcessSampler(TestDependencies.CreateClusterContext(cluster, _time)), endpoint);
+        var context = TestDependencies.CreateClusterContext(cluster, _time);
+        context.MemberMetrics.Register(endpoint.Address.Label);
+        return (new MemberMetricsSampler(context), endpoint);
     }
 }

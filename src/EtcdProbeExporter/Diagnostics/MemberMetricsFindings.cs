@@ -1,0 +1,163 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// Reports the members' own measurements that are beyond the thresholds of the alerts on etcd's metrics. A latency gets one finding for
+/// the whole cluster, which names the worst member first.
+/// </summary>
+internal static class MemberMetricsFindings
+{
+    private const int MaxListedValues = 7;
+
+    private static readonly double MaxLateHeartbeats = RuleValues.Default.GetNumber("EtcdHeartbeatsLate.more_than");
+    private static readonly double MaxSlowWatchers = RuleValues.Default.GetNumber("EtcdWatchersSlow.more_than");
+    private static readonly double MaxPendingEvents = RuleValues.Default.GetNumber("EtcdWatchersSlow.pending_events");
+
+    private static readonly DiskOperation WalFsync =
+        new("WAL fsync", MemberThresholds.WalFsync, LatentCauses.SlowWalFsync, m => m.WalFsync, m => m.RecentWalFsync);
+
+    private static readonly DiskOperation BackendCommit = new(
+        "backend commit", MemberThresholds.BackendCommit, LatentCauses.SlowBackendCommit, m => m.BackendCommit, m => m.RecentBackendCommit);
+
+    public static IEnumerable<Finding> Evaluate(ClusterState state)
+    {
+        var members = state.Endpoints.Where(e => e is { Probes.Metrics: not null, State: not EndpointState.Foreign })
+            .DistinctBy(e => (object?)e.LastMemberId ?? e.Label).Select(e => new Member(e, e.Probes.Metrics!)).ToList();
+        return members.Count == 0 ? [] :
+        [
+            .. CheckDisk(WalFsync, members, state),
+            .. CheckDisk(BackendCommit, members, state),
+            .. CheckPeerNetwork(members, state),
+            .. members.SelectMany(member => CheckMember(member, state)),
+        ];
+    }
+
+    private static IEnumerable<Finding> CheckDisk(DiskOperation operation, List<Member> members, ClusterState state)
+    {
+        var slow = members.FindAll(m => operation.Threshold.Evaluate(operation.InWindow(m.Metrics)) is not null);
+        if (slow.Count == 0)
+        {
+            return [];
+        }
+
+        slow = [.. slow.OrderByDescending(m => operation.InWindow(m.Metrics)!.P99)];
+        var values = FormatValues(
+            slow.Select(m => $"{GetName(m, state)} {DisplayFormat.FormatLatency(operation.InWindow(m.Metrics)!.P99!.Value)}"));
+        var limit = FormatLimit(slow, operation.Threshold);
+
+        // The window still shows a stall that has ended, but there is nothing left to do about it.
+        var ongoing = slow.FindAll(m => operation.Threshold.IsSustained(operation.Recent(m.Metrics)));
+        if (ongoing is not [var worst, ..])
+        {
+            return [Finding.CreatePendingNote(operation.Cause.Alert, null, $"{operation.Name} was recently slow: {values} {limit}")];
+        }
+
+        // A process that waits for CPU also reports slow disk operations.
+        var cause = MemberThresholds.WaitsForCpu(worst.Metrics, members.Select(m => m.Metrics)) ? LatentCauses.SlowWrites : operation.Cause;
+        var scope = slow.Count > 1 && slow.Count == state.View.MemberList?.Count ? " on all members" : "";
+        return
+        [
+            Finding.Create(cause, worst.Endpoint.Label, $"{operation.Name} is slow{scope}: {values} {limit}") with
+            {
+                Level = operation.Threshold.Evaluate(operation.InWindow(worst.Metrics))!.Value,
+                DegradedEndpoints = [.. ongoing.Select(m => m.Endpoint.Label)],
+            },
+        ];
+    }
+
+    private static IEnumerable<Finding> CheckPeerNetwork(List<Member> members, ClusterState state)
+    {
+        var links = (from member in members
+                     from peer in member.Metrics.PeerRoundTrips
+                     where MemberThresholds.EvaluatePeerRoundTrip(peer) is not null
+                         && state.View.MemberList?.Any(listed => listed.Id == peer.PeerId) != false
+                     orderby peer.Latency.P99 descending
+                     select (From: member, To: peer.PeerId, P99: peer.Latency.P99!.Value)).ToList();
+        if (links.Count == 0)
+        {
+            return [];
+        }
+
+        var values = FormatValues(
+            from link in links.DistinctBy(link => Order(link.From.Endpoint.LastMemberId ?? 0, link.To))
+            let peer = MemberNames.Format(link.To, state.View.MemberList)
+            select $"{GetName(link.From, state)} to {peer} {DisplayFormat.FormatLatency(link.P99)}");
+        var limit = FormatLimit([.. links.Select(link => link.From)], MemberThresholds.PeerRoundTrip);
+        var text = $"the peer round-trip time is high: {values} {limit}";
+
+        // The suspect is the member that the most slow links have in common.
+        var suspect = members.MaxBy(m => links.Count(link => link.From == m || link.To == m.Endpoint.LastMemberId))!.Endpoint;
+
+        // etcd smooths the value, so it stays high for minutes after a member was paused. It needs action only while writes are slow.
+        return suspect is { IsHealthy: true, Probes.SlowPuts.IsStillDelayed: false }
+            ? [Finding.CreatePendingNote(AlertCatalog.PeerNetworkSlow, null, text)]
+            : [Finding.Create(LatentCauses.HighPeerRoundTrip, suspect.Label, text) with { DegradedEndpoints = [suspect.Label] }];
+
+        static (ulong, ulong) Order(ulong first, ulong second) => (Math.Min(first, second), Math.Max(first, second));
+    }
+
+    private static IEnumerable<Finding> CheckMember(Member member, ClusterState state)
+    {
+        var (metrics, label) = (member.Metrics, member.Endpoint.Label);
+        if (MemberThresholds.EvaluateOpenFiles(metrics) is not null)
+        {
+            yield return Finding.Create(
+                LatentCauses.OpenFilesHigh,
+                label,
+                $"{FormatEndpoint()} has {metrics.OpenFiles} open files, and its limit is {metrics.MaxOpenFiles}",
+                $"etcd accepts no new clients beyond {metrics.MaxOpenFiles - MemberThresholds.ReservedFiles} connections") with
+            {
+                DegradedEndpoints = [label],
+            };
+        }
+
+        if (metrics.LateHeartbeats > MaxLateHeartbeats)
+        {
+            yield return CreateNote(AlertCatalog.HeartbeatsLate, $"sent {metrics.LateHeartbeats} heartbeats late in {FormatWindow()}");
+        }
+
+        if (metrics.SnapshotSendFailures > 0)
+        {
+            yield return CreateNote(AlertCatalog.SnapshotSendFailing, $"failed to send a snapshot to a peer in {FormatWindow()}");
+        }
+
+        if (metrics.SlowWatchers > MaxSlowWatchers || metrics.PendingWatchEvents > MaxPendingEvents)
+        {
+            yield return CreateNote(
+                AlertCatalog.WatchersSlow,
+                $"had slow watchers throughout {FormatWindow()} (watchers: {metrics.SlowWatchers ?? 0}, pending events: "
+                    + $"{metrics.PendingWatchEvents ?? 0})");
+        }
+
+        string FormatEndpoint() => DisplayFormat.FormatEndpoint(member.Endpoint.Probes, state.View);
+
+        string FormatWindow() => $"the last {DisplayFormat.FormatDuration(metrics.Window)}";
+
+        Finding CreateNote(Alert alert, string predicate) => Finding.CreatePendingNote(alert, label, $"{FormatEndpoint()} {predicate}");
+    }
+
+    private static string GetName(Member member, ClusterState state) =>
+        DisplayFormat.GetUniqueMemberName(member.Endpoint.Probes, state.View) is { Length: > 0 } name ? name : member.Endpoint.Label;
+
+    private static string FormatValues(IEnumerable<string> values) => values.ToList() is var all && all.Count <= MaxListedValues
+        ? string.Join(", ", all)
+        : $"{string.Join(", ", all.Take(MaxListedValues))} and {all.Count - MaxListedValues} more";
+
+    private static string FormatLimit(List<Member> members, LatencyThreshold threshold) =>
+        $"(p99 over {DisplayFormat.FormatDuration(members.Max(m => m.Metrics.Window))}; alert threshold "
+        + $"{DisplayFormat.FormatLatency(threshold.Warning)})";
+
+    private sealed record Member(EndpointHealth Endpoint, MemberMetricsSummary Metrics);
+
+    private sealed record DiskOperation(
+        string Name,
+        LatencyThreshold Threshold,
+        Cause Cause,
+        Func<MemberMetricsSummary, LatencyHistogram?> InWindow,
+        Func<MemberMetricsSummary, LatencyHistogram?> Recent);
+}

@@ -1,0 +1,67 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Reports the slow or timed-out puts of an endpoint whose state is still <c>healthy</c>.</summary>
+internal static class WriteLatencyFinding
+{
+    /// <summary>The excess latency at which a single put causes a warning. A disk this slow causes leader elections.</summary>
+    private static readonly TimeSpan WarningThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdWalFsyncSlow.page"));
+
+    public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state) =>
+        endpoint.IsHealthy && endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last is { } put
+        && Find(endpoint, put, state) is { } finding
+            ? [finding]
+            : [];
+
+    private static Finding? Find(EndpointHealth endpoint, ProbeResult put, ClusterState state)
+    {
+        var (puts, label) = (endpoint.Probes.SlowPuts, endpoint.Label);
+        var excess = put is { Succeeded: true, IsThrottled: false } ? put.ExcessLatency : TimeSpan.Zero;
+        if (put.Succeeded && puts.DelayedCount < 2 && excess < SlowPutHistory.DelayedLatency)
+        {
+            return null;
+        }
+
+        var name = DisplayFormat.FormatEndpoint(endpoint.Probes, state.View);
+        if (!put.Succeeded)
+        {
+            // The state does not change for one put, which an election may have dropped.
+            var text = $"the latest put through {name} failed ({DisplayFormat.FormatFailure(put)})";
+            return Finding.CreatePendingNote(AlertCatalog.EndpointWriteStalled, label, text) with { DegradedEndpoints = [label] };
+        }
+
+        var description = puts.DelayedCount > 1 ? DescribeRepeated(puts, put, name) : DescribeSingle(put, name);
+        if (excess >= WarningThreshold || puts is { DelayedCount: >= SlowPutHistory.MinRepeated, IsStillDelayed: true })
+        {
+            return CreateWarning(endpoint, state, description) with { DegradedEndpoints = [label] };
+        }
+
+        return Finding.CreateNote(AlertCatalog.ProbeSlowWrites, label, description) with { AlertsIfLasting = puts.DelayedCount > 1 };
+    }
+
+    private static Finding CreateWarning(EndpointHealth endpoint, ClusterState state, string text) => endpoint switch
+    {
+        { Probes.IsNetworkSlow: true } =>
+            Finding.Create(LatentCauses.SlowClientNetwork, endpoint.Label, $"{text}. Requests that do not use the disk are also slow"),
+        _ when EndpointCauses.IsSlowDespiteFastDisks(endpoint, state) =>
+            Finding.Create(LatentCauses.SlowPeerNetwork, endpoint.Label, $"{text}. No member has a slow disk"),
+        _ when EndpointCauses.HasSlowDisk(endpoint, state) =>
+            Finding.Create(LatentCauses.SlowDisk, endpoint.Label, $"{text}. The member's metrics show a slow disk"),
+        _ => Finding.Create(LatentCauses.SlowWrites, endpoint.Label, text),
+    };
+
+    private static string DescribeSingle(ProbeResult put, string name) =>
+        $"a put through {name} took {DisplayFormat.FormatLatency(put.Duration)}{DescribeBaseline(put)}";
+
+    private static string DescribeRepeated(SlowPutHistory puts, ProbeResult latest, string name) =>
+        $"{puts.DelayedCount} of the last {puts.Count} puts through {name} were slow, and the latest took "
+        + $"{DisplayFormat.FormatLatency(latest.Duration)}{DescribeBaseline(latest)}";
+
+    private static string DescribeBaseline(ProbeResult put) => put.BaselineLatency >= SlowPutHistory.DelayedLatency / 10
+        ? $", of which up to {DisplayFormat.FormatLatency(put.BaselineLatency)} is network delay"
+        : "";
+}

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>Turns the samples of one process into a <see cref="MemberMetricsSummary"/>.</summary>
+internal static class MemberMetricsSummarizer
+{
+    /// <summary>The shortest time that counts as recent. It covers two probe intervals, so an idle member has written in it.</summary>
+    private static readonly TimeSpan RecentWindow = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a slow fsync is remembered. A very slow disk does not complete one between every two samples.</summary>
+    private static readonly TimeSpan SlowDiskRetention = TimeSpan.FromSeconds(30);
+
+    /// <param name="samples">At least one sample, oldest first.</param>
+    public static MemberMetricsSummary Summarize(ImmutableArray<MemberMetricsSample> samples)
+    {
+        var (first, last) = (samples[0], samples[^1]);
+        var summary = new MemberMetricsSummary
+        {
+            SampledAt = last.RequestedAt,
+            Window = last.RequestedAt - first.RequestedAt,
+            ResponseTime = samples.Select(sample => sample.ResponseTime).Order().ElementAt((samples.Length - 1) / 2),
+            PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
+            ResidentMemoryBytes = last.ResidentMemoryBytes,
+            OpenFiles = last.OpenFiles,
+            MaxOpenFiles = last.MaxOpenFiles,
+            DbSizeBytes = last.DbSizeBytes,
+            QuotaBytes = last.QuotaBytes,
+        };
+        if (summary.Window == TimeSpan.Zero)
+        {
+            return summary;
+        }
+
+        var seconds = summary.Window.TotalSeconds;
+        return summary with
+        {
+            WalFsync = Subtract(last.WalFsync, first.WalFsync),
+            BackendCommit = Subtract(last.BackendCommit, first.BackendCommit),
+            RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
+            RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
+            HasSlowDiskOperations = last.SlowDiskOperations
+                > (samples.LastOrDefault(sample => last.RequestedAt - sample.RequestedAt >= SlowDiskRetention) ?? first).SlowDiskOperations,
+            PeerReceivedBytesPerSecond = last.ReceivedFromPeers.Count == 0 ? null
+                : Increase(static sample => sample.ReceivedFromPeers.Values.Sum()) / seconds,
+            CpuCores = Increase(static sample => sample.CpuSeconds) / seconds,
+            MeanGcPause = Increase(static sample => sample.GcPauses) is >= 1 and var pauses
+                && Increase(static sample => sample.GcPauseSeconds) is { } paused && paused <= seconds * pauses
+                    ? TimeSpan.FromSeconds(paused / pauses)
+                    : null,
+
+            // This metric is the commit index. It is 0 while the member starts, and then jumps to the index in the WAL.
+            WritesPerSecond = first.CommittedProposals > 0 ? Increase(static sample => sample.CommittedProposals) / seconds : null,
+            LeaderChanges = (long?)Increase(static sample => sample.LeaderChanges),
+            LateHeartbeats = (long?)Increase(static sample => sample.LateHeartbeats),
+            SnapshotSendFailures = (long?)Increase(static sample => sample.SnapshotSendFailures),
+            SlowWatchers = samples.Min(sample => sample.SlowWatchers),
+            PendingWatchEvents = samples.Min(sample => sample.PendingWatchEvents),
+        };
+
+        double? Increase(Func<MemberMetricsSample, double?> counter) => counter(last) - counter(first) is >= 0 and var added ? added : null;
+    }
+
+    private static LatencyHistogram? Subtract(LatencyHistogram? later, LatencyHistogram? earlier) =>
+        earlier is null ? null : later?.Since(earlier);
+
+    private static PeerRoundTrip GetRoundTripSince(MemberMetricsSample first, PeerRoundTrip peer)
+    {
+        // etcd creates a peer's series with the first observation.
+        var earlier = first.PeerRoundTrips.FirstOrDefault(other => other.PeerId == peer.PeerId)?.Latency ?? LatencyHistogram.EmptyPeer;
+        return peer.Latency.Since(earlier) is { Count: > 0 } added ? new PeerRoundTrip(peer.PeerId, added) : peer;
+    }
+
+    /// <summary>Returns the observations of the last <see cref="RecentWindow"/>, or of as much longer as it takes to have one.</summary>
+    private static LatencyHistogram? GetRecent(
+        ImmutableArray<MemberMetricsSample> samples, Func<MemberMetricsSample, LatencyHistogram?> getHistogram)
+    {
+        var (last, count) = (samples[^1], getHistogram(samples[^1])?.Count);
+        var start = samples.LastOrDefault(s => last.RequestedAt - s.RequestedAt >= RecentWindow && getHistogram(s)?.Count < count);
+        return Subtract(getHistogram(last), getHistogram(start ?? samples[0]));
+    }
+}

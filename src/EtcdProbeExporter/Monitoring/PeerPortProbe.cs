@@ -1,0 +1,126 @@
+using System.Collections.Concurrent;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Monitoring;
+
+/// <summary>
+/// Performs a TLS handshake with a member's https peer URL: repeatedly while its client port is unresponsive, and once after each
+/// reconnection, which shows whether the port normally responds. The outcome is part of the <see cref="ProcessSample"/>.
+/// </summary>
+internal sealed class PeerPortProbe(ClusterContext cluster)
+{
+    /// <summary>The fraction of its timeout after which a failed request counts as timed out. Timers can fire slightly early.</summary>
+    private const double TimedOutRatio = 0.9;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<string, Entry> _entries = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the endpoints that are due for a handshake, and discards the evidence that no longer applies.</summary>
+    public IReadOnlyList<EndpointHealth> GetDueEndpoints(ClusterState state)
+    {
+        foreach (var (label, _) in _entries)
+        {
+            if (state.FindEndpoint(label) is not { State: not EndpointState.Unreachable })
+            {
+                _entries.TryRemove(label, out _);
+            }
+        }
+
+        var (now, due) = (cluster.Time.Now(), new List<EndpointHealth>());
+        foreach (var endpoint in state.Endpoints)
+        {
+            var isUnresponsive = endpoint is { State: EndpointState.Unresponsive, Probes.Kind: EndpointKind.Member or null };
+            if (!isUnresponsive && endpoint is not { Traits.IsUsable: true, Probes.Kind: EndpointKind.Member })
+            {
+                continue;
+            }
+
+            var (last, reconnects) = (_entries.GetValueOrDefault(endpoint.Label), endpoint.Probes.ReconnectCount);
+            if (last is null || last.IsUnresponsive != isUnresponsive
+                || (isUnresponsive ? now - last.RequestedAt >= Interval : last.ReconnectCount != reconnects))
+            {
+                var isSameProcess = last?.ReconnectCount == reconnects;
+                _entries[endpoint.Label] = new Entry(now, isUnresponsive, reconnects)
+                {
+                    HasResponded = isSameProcess && last!.HasResponded,
+                    Outcome = last?.IsUnresponsive == isUnresponsive ? GetOutcome(last, isSameProcess) : PortOutcome.Pending,
+                    Certificate = isUnresponsive ? last?.Certificate : null,
+                };
+                due.Add(endpoint);
+            }
+        }
+
+        return due;
+    }
+
+    public async Task ProbeAsync(EndpointSnapshot endpoint, ClusterView view, CancellationToken cancellationToken)
+    {
+        if (!_entries.TryGetValue(endpoint.Address.Label, out var entry))
+        {
+            return;
+        }
+
+        var (url, sentAt) = (FindPeerUrl(endpoint, view), cluster.Time.Now());
+        var certificate = url is null ? null : await PeerCertificateProbe.FetchCertificateAsync(url, cluster, cancellationToken);
+        var hasTimedOut = cluster.Time.Now() - sentAt >= PeerCertificateProbe.GetHandshakeTimeout(cluster) * TimedOutRatio;
+
+        // The update has no effect if the entry was replaced or removed during the handshake.
+        var updated = entry with
+        {
+            HasResponded = entry.HasResponded || certificate is not null,
+            Outcome = url is null ? PortOutcome.NotContacted
+                : certificate is not null ? PortOutcome.Responded
+                : hasTimedOut && entry.HasResponded ? PortOutcome.StoppedResponding
+                : PortOutcome.Failed,
+            Certificate = entry.IsUnresponsive && certificate is { IsPeerAutoTls: false } ? certificate : null,
+        };
+        _entries.TryUpdate(endpoint.Address.Label, updated, entry);
+    }
+
+    /// <summary>Returns the endpoint with the outcome of the latest handshake, if it is unresponsive.</summary>
+    public EndpointSnapshot Attach(EndpointSnapshot endpoint) =>
+        _entries.GetValueOrDefault(endpoint.Address.Label) is not { IsUnresponsive: true, Outcome: not PortOutcome.NotContacted } entry
+            ? endpoint
+            : endpoint with
+            {
+                Process = (endpoint.Process ?? new()) with
+                {
+                    PeerPort = GetOutcome(entry, isSameProcess: entry.ReconnectCount == endpoint.ReconnectCount),
+                },
+                PeerPortCertificate = entry.Certificate ?? endpoint.PeerPortCertificate,
+            };
+
+    /// <summary>
+    /// Returns the https peer URL of the endpoint's member, or null if it has none. A loopback URL of a remote member is ignored, because
+    /// it would reach a different process.
+    /// </summary>
+    internal static Uri? FindPeerUrl(EndpointSnapshot endpoint, ClusterView view) =>
+        view.FindMember(endpoint)?.Id is { } id && view.MemberList?.FirstOrDefault(m => m.Id == id) is { } member
+            ? PeerCertificateProbe.FindHttpsUrl(
+                member.PeerUrls.Where(url => endpoint.Address.IsLoopback || !EndpointAddress.IsLoopbackUrl(url)))
+            : null;
+
+    // After a reconnection, the port may belong to a new process that is still starting.
+    private static PortOutcome GetOutcome(Entry entry, bool isSameProcess) =>
+        entry.Outcome == PortOutcome.StoppedResponding && !isSameProcess ? PortOutcome.Failed : entry.Outcome;
+
+    /// <summary>The latest handshake for one endpoint, with the endpoint's state at that time.</summary>
+    private sealed record Entry(Instant RequestedAt, bool IsUnresponsive, int ReconnectCount)
+    {
+        /// <summary>Whether the port has responded since the latest reconnection.</summary>
+        public bool HasResponded { get; init; }
+
+        public PortOutcome Outcome { get; init; }
+
+        /// <summary>The peer certificate of an unresponsive member, which <see cref="PeerCertificateProbe"/> may not know.</summary>
+        public CertificateValidity? Certificate { get; init; }
+    }
+}
