@@ -5,20 +5,28 @@ set -euo pipefail
 
 usage() {
   cat <<'U'
-usage: ./eng/demo.sh [--fault freeze|slow-disk|kill] [--prometheus] [--duration SECONDS]
+usage: ./eng/demo.sh [--fault degraded-disks|hung-disk|freeze|kill] [--prometheus] [--duration SECONDS]
 
-  --fault freeze      pause a follower (SIGSTOP); its port stays open but it does not respond
-  --fault slow-disk   block the leader's fdatasync; it still claims leadership and writes through it time out
-  --fault kill        kill a follower (SIGKILL)
-  --prometheus        also run Prometheus and query it for the p99 latency
-  --duration SECONDS  after this time, repair the fault, print a report and exit (default: run until Ctrl-C)
+  --fault degraded-disks  delay fdatasync by 600 ms on the leader and 60 ms on the followers; writes are slow but mostly complete
+  --fault hung-disk       block the leader's fdatasync; it still claims leadership and writes through it time out (alias: slow-disk)
+  --fault freeze          pause a follower (SIGSTOP); its port stays open but it does not respond
+  --fault kill            kill a follower (SIGKILL)
+  --prometheus            also run Prometheus and query it for the p99 latency
+  --duration SECONDS      after this time, repair the fault, print a report and exit (default: run until Ctrl-C)
 U
 }
 
 fault='' prometheus='' duration=''
 while [ $# -gt 0 ]; do
   case $1 in
-    --fault) fault=${2:-}; case $fault in freeze|slow-disk|kill) ;; *) usage >&2; die "invalid --fault '$fault': expected freeze, slow-disk or kill";; esac; shift 2 ;;
+    --fault)
+      fault=${2:-}
+      case $fault in
+        degraded-disks|hung-disk|freeze|kill) ;;
+        slow-disk) fault=hung-disk ;; # The name in earlier releases.
+        *) usage >&2; die "invalid --fault '$fault': expected degraded-disks, hung-disk, freeze or kill" ;;
+      esac
+      shift 2 ;;
     --prometheus) prometheus=1; shift ;;
     --duration) duration=${2:-}; [[ $duration =~ ^[0-9]+$ ]] || die "invalid --duration '$duration': expected a number of seconds"; shift 2 ;;
     -h|--help) usage; exit 0 ;;
@@ -28,7 +36,7 @@ done
 
 require_dotnet
 install_packages etcd-server:etcd etcd-client:etcdctl curl:curl util-linux:setsid
-[ "$fault" != slow-disk ] || install_packages strace:strace
+[[ $fault != *-disk* ]] || install_packages strace:strace
 [ -z "$prometheus" ] || install_packages prometheus:prometheus
 
 cd "$root"
@@ -199,20 +207,30 @@ watch_for() {
   done
 }
 
-# Injects the fault selected by --fault. slow-disk targets the leader, which is the worst case; the other faults target a follower.
+# delay_fsync MEMBER MICROSECONDS: delays each fdatasync call of the member until the fault is repaired.
+tracers=()
+delay_fsync() {
+  start strace -f -qq -p "${member[$1]}" -e trace=fdatasync -e "inject=fdatasync:delay_enter=$2" -o /dev/null 2>>"$data/strace.log" &
+  tracers+=("$!")
+  pids+=("$!")
+}
+
+# Injects the fault selected by --fault. Disk faults target the leader, which is the worst case; the other faults target a follower.
 inject_fault() {
   victim=$(leader)
-  [ "$fault" = slow-disk ] || victim=$(((victim + 1) % 3))
+  [[ $fault = *-disk* ]] || victim=$(((victim + 1) % 3))
   case $fault in
     freeze)
       log_step "fault: paused m$victim (SIGSTOP); its port and connections stay open"
       kill -STOP "${member[victim]}" ;;
-    slow-disk)
+    degraded-disks)
+      log_step "fault: delayed fdatasync by 600 ms on the leader, m$victim, and by 60 ms on the other members"
+      for i in 0 1 2; do
+        delay_fsync $i $((i == victim ? 600000 : 60000))
+      done ;;
+    hung-disk)
       log_step "fault: blocked fdatasync on the leader, m$victim; it keeps claiming leadership in its status"
-      # Delay each call by about half an hour, close to strace's maximum. A short delay would simulate a slow disk instead of a hung one.
-      start strace -f -qq -p "${member[victim]}" -e trace=fdatasync -e inject=fdatasync:delay_enter=2000000000 -o /dev/null 2>"$data/strace.log" &
-      tracer=$!
-      pids+=("$tracer") ;;
+      delay_fsync "$victim" 2000000000 ;; # About half an hour, which is close to strace's maximum.
     kill)
       log_step "fault: killed m$victim (SIGKILL)"
       kill -KILL "${member[victim]}"
@@ -225,10 +243,10 @@ repair_fault() {
     freeze)
       log_step "repair: resuming m$victim (SIGCONT)"
       kill -CONT "${member[victim]}" ;;
-    slow-disk)
+    degraded-disks|hung-disk)
       [ ! -s "$data/strace.log" ] || cat "$data/strace.log" >&2
-      log_step "repair: unblocking fdatasync on m$victim"
-      kill -INT "$tracer" 2>/dev/null || true ;;
+      log_step "repair: restoring the normal speed of fdatasync"
+      kill -INT "${tracers[@]}" 2>/dev/null || true ;;
     kill)
       log_step "repair: restarting m$victim"
       start_member "$victim" existing ;;
