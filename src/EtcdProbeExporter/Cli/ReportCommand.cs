@@ -2,6 +2,7 @@ using System.Text.Json;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.Cli;
 

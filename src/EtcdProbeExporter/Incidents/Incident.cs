@@ -48,6 +48,10 @@ internal sealed record Incident
     [Description("Impact on clients, as measured by probes.")]
     public IncidentCost Cost { get => field ?? new(); init; }
 
+    [Description("Each member's worst measurements, for at most nine members. Omitted if no member's metrics were read.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<WorstMemberMetrics>? MemberMetrics { get; init => field = value?.OfType<WorstMemberMetrics>().ToList(); }
+
     [Description("Events during the incident, oldest first.")]
     public IReadOnlyList<TimelineEvent> Timeline { get => field ?? []; init; }
 

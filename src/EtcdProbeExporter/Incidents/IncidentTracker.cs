@@ -37,6 +37,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     public const int MaxFaults = 60;
 
+    private const string RecoveredDuringDowntime = "recovered while the exporter was down";
+
     private static readonly TimeSpan FlappingRecoveryPeriod = TimeSpan.FromMinutes(1);
 
     /// <summary>How far back the first symptom of a fault may lie.</summary>
@@ -72,8 +74,16 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         }
 
         var next = Advance(diagnosis.State, delta, faults);
-        return IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt) ? next.Split(diagnosis.State.TakenAt) : next;
+        next = IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt) ? next.Split(diagnosis.State.TakenAt) : next;
+
+        // The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime
+        // say nothing about an incident that ended during it.
+        return next.RecoveryText == RecoveredDuringDowntime ? next
+            : next.WithMemberMetrics(WorstMetricsAccumulator.Update(next.Incident!, diagnosis.State));
     }
+
+    private IncidentTracker WithMemberMetrics(IReadOnlyList<WorstMemberMetrics>? metrics) =>
+        this with { Incident = Incident! with { MemberMetrics = metrics } };
 
     private IncidentTracker Advance(ClusterState state, EvaluationDelta delta, List<Fault> faults)
     {
@@ -196,7 +206,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         var next = Update(diagnosis, delta);
         return next is { IsOpen: true, RecoveryText: not null }
-            ? next with { RecoveryText = "recovered while the exporter was down" } : next;
+            ? next.WithMemberMetrics(Incident?.MemberMetrics) with { RecoveryText = RecoveredDuringDowntime } : next;
     }
 
     /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>

@@ -98,6 +98,8 @@ internal static class TimelineEventFactory
     private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, Diagnosis current) =>
         current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
             ? fault.Text
+            : current.IsDegraded(endpoint)
+            ? $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} completes requests, but is degraded"
             : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} is {endpoint.State.Label()}"
                 + (endpoint.IsHealthy && last is { Traits.IsNormal: false } ? " again" : "");
 

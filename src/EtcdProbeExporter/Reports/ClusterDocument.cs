@@ -71,7 +71,7 @@ internal sealed class ClusterDocument
     public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(State.Probes.Operations);
 
     [Description("The endpoints, in configuration order, followed by discovered endpoints.")]
-    public IReadOnlyList<EndpointDocument> Endpoints => [.. State.Endpoints.Select(e => new EndpointDocument(e, State.View))];
+    public IReadOnlyList<EndpointDocument> Endpoints => [.. State.Endpoints.Select(e => new EndpointDocument(e, State))];
 
     [Description("The findings, most severe first.")]
     public IReadOnlyList<FindingDocument> Findings =>

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Reports;
 
@@ -11,9 +10,9 @@ namespace EtcdProbeExporter.Reports;
 internal sealed class EndpointDocument
 {
     private readonly EndpointHealth _endpoint;
-    private readonly ClusterView _view;
+    private readonly ClusterState _cluster;
 
-    internal EndpointDocument(EndpointHealth endpoint, ClusterView view) => (_endpoint, _view) = (endpoint, view);
+    internal EndpointDocument(EndpointHealth endpoint, ClusterState cluster) => (_endpoint, _cluster) = (endpoint, cluster);
 
     [Description("The endpoint as host:port, as in the etcd_endpoint metric label.")]
     public string Endpoint => _endpoint.Label;
@@ -36,7 +35,7 @@ internal sealed class EndpointDocument
     public string? Stall => _endpoint.Stall?.Label();
 
     [Description("Member name. Empty if unknown.")]
-    public string Name => DisplayFormat.GetMemberName(_endpoint.Probes, _view);
+    public string Name => DisplayFormat.GetMemberName(_endpoint.Probes, _cluster.View);
 
     [Description("ID of the member that last responded at this endpoint, in hexadecimal as in etcd's log output.")]
     public EtcdId? MemberId => EtcdId.FromNullable(Status?.MemberId ?? _endpoint.Probes.LastMemberId);
@@ -83,6 +82,15 @@ internal sealed class EndpointDocument
     [Description(
         "Latest probe results, keyed by operation: put, get, get_local, status, watch, lease. Only probed operations are present.")]
     public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(_endpoint.Probes.AllOperations);
+
+    [Description(
+        "The member's own measurements, computed from its metrics. A value is null if the etcd release lacks the metric. The object is "
+        + "null if there is no current sample or the endpoint is not a single member.")]
+    public MemberMetricsDocument? MemberMetrics => _endpoint.Probes.Metrics is { } metrics
+        ? new(metrics, _cluster.View, _cluster.TakenAt - (_cluster.Probes.TakenAt - metrics.SampledAt)) : null;
+
+    [Description("Why the member's metrics could not be read. Null if no request has failed. Human-readable; the wording may change.")]
+    public string? MemberMetricsError => _endpoint.Probes.MetricsError?.Message;
 
     private MemberStatus? Status => _endpoint.Probes.Status;
 }

@@ -23,18 +23,21 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
     private static readonly ProbeOperation[] Operations =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    public static EndpointTable CreateProbeTable(ClusterState state) =>
-        new(ProbeColumns, [.. OrderBySeverity(state).Select(e => CreateProbeRow(e, state))]);
+    public static EndpointTable CreateProbeTable(Diagnosis diagnosis) =>
+        new(ProbeColumns, [.. OrderBySeverity(diagnosis).Select(e => CreateProbeRow(e, diagnosis))]);
 
-    public static EndpointTable CreateMemberTable(ClusterState state) => new(
+    public static EndpointTable CreateMemberTable(Diagnosis diagnosis) => new(
         MemberColumns,
-        [.. OrderBySeverity(state).Where(e => e.Probes.Kind.RepresentsMember()).Select(e => CreateMemberRow(e.Probes, state.View))]);
+        [
+            .. OrderBySeverity(diagnosis).Where(e => e.Probes.Kind.RepresentsMember())
+                .Select(e => CreateMemberRow(e.Probes, diagnosis.State.View)),
+        ]);
 
-    public static IReadOnlyList<TableCell> CreateProbeRow(EndpointHealth endpoint, ClusterState state) =>
+    public static IReadOnlyList<TableCell> CreateProbeRow(EndpointHealth endpoint, Diagnosis diagnosis) =>
     [
         new(endpoint.Label),
-        new(DisplayFormat.DescribeServer(endpoint.Probes, state.View)),
-        new(endpoint.State.Label(), GetSeverity(endpoint, state)),
+        new(DisplayFormat.DescribeServer(endpoint.Probes, diagnosis.State.View)),
+        new(diagnosis.IsDegraded(endpoint) ? StatusWording.Degraded : endpoint.State.Label(), GetSeverity(endpoint, diagnosis)),
         .. Operations.Select(operation => CreateOperationCell(endpoint, operation)),
     ];
 
@@ -60,11 +63,12 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
             new(string.Join("; ", status.Errors)),
         ];
 
-    public static IEnumerable<EndpointHealth> OrderBySeverity(ClusterState state) => state.Endpoints.OrderBy(e => GetSeverity(e, state));
+    public static IEnumerable<EndpointHealth> OrderBySeverity(Diagnosis diagnosis) =>
+        diagnosis.State.Endpoints.OrderBy(e => GetSeverity(e, diagnosis));
 
-    /// <summary>Returns the severity of the alert for the endpoint's state.</summary>
-    public static Severity GetSeverity(EndpointHealth endpoint, ClusterState state) =>
-        EndpointCauses.GetSeverity(endpoint.State, state.View.HasLeader == true);
+    /// <summary>Returns the severity of the alert for the endpoint's state, or a warning if the endpoint is degraded.</summary>
+    public static Severity GetSeverity(EndpointHealth endpoint, Diagnosis diagnosis) => diagnosis.IsDegraded(endpoint) ? Severity.Warning
+        : EndpointCauses.GetSeverity(endpoint.State, diagnosis.State.View.HasLeader == true);
 
     // Puts are rarely attempted while an alarm is active, so the last result may be an outdated success.
     private static TableCell CreateOperationCell(EndpointHealth endpoint, ProbeOperation operation) =>

@@ -15,6 +15,10 @@ internal sealed class FindingDocument
     [Description("Severity: critical, warning or info. A critical or warning finding makes the cluster unhealthy.")]
     public string Level => _finding.Level.Label();
 
+    [Description(
+        "True if this info finding describes a condition that fires its alert if it lasts. It does not make the cluster unhealthy.")]
+    public bool AlertsIfLasting => _finding.AlertsIfLasting;
+
     [Description("The affected endpoint. Null if the finding applies to the whole cluster.")]
     public string? Endpoint => _finding.Endpoint;
 

@@ -9,8 +9,8 @@ using EtcdProbeExporter.Runbooks;
 namespace EtcdProbeExporter.Reports;
 
 /// <summary>
-/// Formats a cluster's status for a terminal. Problems and the first step come first, followed by each endpoint's probe results and the
-/// equivalent of <c>etcdctl endpoint status -w table</c>.
+/// Formats a cluster's status for a terminal. Problems and the first step come first, followed by each endpoint's probe results, the
+/// members' own metrics and the equivalent of <c>etcdctl endpoint status -w table</c>.
 /// </summary>
 internal static class StatusTextFormatter
 {
@@ -36,7 +36,8 @@ internal static class StatusTextFormatter
                 .Append(TextWrapper.Wrap(step.Text, "  first step: ".Length, "  ", width));
         }
 
-        if (report.Diagnosis.FirstStep is not null || incident is not null || report.Headline is not null)
+        if (report.Diagnosis.FirstStep is not null || incident is not null || report.Headline is not null
+            || StatusWording.FindNotice(report.Diagnosis) is not null)
         {
             text.Append("  ");
             var since = incident is null ? ""
@@ -58,7 +59,7 @@ internal static class StatusTextFormatter
         }
 
         text.Append('\n');
-        WriteTable(EndpointTable.CreateProbeTable(state));
+        WriteTable(EndpointTable.CreateProbeTable(report.Diagnosis));
         if (state.Probes.Operations.Any(o => o.Last is not null))
         {
             text.Append("cluster probe: ")
@@ -66,31 +67,42 @@ internal static class StatusTextFormatter
                     o => $"{DisplayFormat.FormatOperation(o.Operation)} {DisplayFormat.FormatLatestResult(o)}")).Append('\n');
         }
 
+        if (CurrentMetricsTable.Create(report.Diagnosis) is { } metrics)
+        {
+            MemberMetricsTextWriter.Write(text.Append('\n'), metrics, width, StyleCell);
+        }
+
         if (state.Probes.HasMembers)
         {
             text.Append('\n');
-            WriteTable(EndpointTable.CreateMemberTable(state));
+            WriteTable(EndpointTable.CreateMemberTable(report.Diagnosis));
         }
 
         return text.ToString();
 
-        void WriteTable(EndpointTable table) => TextTableWriter.Write(text, table, width, (cell, level, isHeading) =>
-            isHeading ? Colorize(Bold, cell, useColor) : level is { } severity ? Colorize(GetColor(severity), cell, useColor) : cell);
+        void WriteTable(EndpointTable table) => TextTableWriter.Write(text, table, width, StyleCell);
+
+        string StyleCell(string cell, Severity? level, bool isHeading) =>
+            isHeading ? Colorize(Bold, cell, useColor) : level is { } severity ? Colorize(GetColor(severity), cell, useColor) : cell;
     }
 
     /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
     private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident) =>
         incident?.Sentence ?? report.Headline
-            ?? (report.Diagnosis.FirstStep is null
-                ? DisplayFormat.FormatClusterSummary(report.State)
-                : $"{report.Diagnosis.Findings[0].Text}.");
+            ?? (report.Diagnosis.FirstStep is not null ? $"{report.Diagnosis.Findings[0].Text}."
+                : StatusWording.FindNotice(report.Diagnosis) is { } notice ? $"{notice.Summary}."
+                : DisplayFormat.FormatClusterSummary(report.State));
 
     private static void WriteFindings(
         StringBuilder text, Diagnosis diagnosis, bool useColor, int width, ClusterConfiguration? cluster)
     {
-        if (diagnosis.IsHealthy)
+        if (diagnosis.IsAllClear)
         {
             text.Append(Colorize(Green, "No problems found.", useColor)).Append('\n');
+        }
+        else if (diagnosis.IsHealthy)
+        {
+            text.Append(TextWrapper.Wrap(StatusWording.NoticeSentence, 0, "", width));
         }
 
         foreach (var (finding, description, step) in diagnosis.FormatFindings())
@@ -99,9 +111,9 @@ internal static class StatusTextFormatter
             {
                 Severity.Critical => "CRITICAL",
                 Severity.Warning => "WARNING ",
-                _ => "info    ",
+                _ => StatusWording.GetLabel(finding).PadRight("CRITICAL".Length),
             };
-            text.Append(Colorize(GetColor(finding.Level), severityLabel, useColor)).Append("  ")
+            text.Append(Colorize(StatusWording.IsNotice(finding) ? Bold : GetColor(finding.Level), severityLabel, useColor)).Append("  ")
                 .Append(TextWrapper.Wrap($"{description} [{finding.Runbook}]", Indent.Length, Indent, width));
             if (step.Length > 0)
             {

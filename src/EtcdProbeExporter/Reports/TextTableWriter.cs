@@ -9,14 +9,24 @@ namespace EtcdProbeExporter.Reports;
 /// </summary>
 internal static class TextTableWriter
 {
-    private const string Gap = "  ";
+    public const string Gap = "  ";
 
     /// <param name="styleCell">Styles a padded cell, given its severity and whether it is a heading. It must not change the visible
     /// width.</param>
-    public static void Write(StringBuilder output, EndpointTable table, int width, Func<string, Severity?, bool, string> styleCell)
+    public static void Write(StringBuilder output, EndpointTable table, int width, Func<string, Severity?, bool, string> styleCell) =>
+        Write(output, [.. table.Columns.Select(c => c.ToUpperInvariant())], table.Rows, (width, int.MaxValue), styleCell);
+
+    /// <param name="maxWidth">The width of a line, and the width beyond which a heading wraps instead of widening its column.</param>
+    public static void Write(
+        StringBuilder output,
+        IReadOnlyList<string> columnNames,
+        IReadOnlyList<IReadOnlyList<TableCell>> rows,
+        (int Line, int Heading) maxWidth,
+        Func<string, Severity?, bool, string> styleCell)
     {
-        var headings = table.Columns.Select(c => new TableCell(c.ToUpperInvariant())).ToList();
-        var widths = table.Columns.Select((_, i) => MeasureColumn(i)).ToList();
+        var width = maxWidth.Line;
+        var headings = columnNames.Select(name => new TableCell(name)).ToList();
+        var widths = columnNames.Select((_, i) => MeasureColumn(i)).ToList();
         var visibleColumns = Enumerable.Range(0, widths.Count).Where(i => widths[i] > 0).ToList();
         if (visibleColumns.Sum(i => widths[i] + Gap.Length) - Gap.Length > width)
         {
@@ -26,14 +36,14 @@ internal static class TextTableWriter
         foreach (var columns in SplitIntoBlocks(visibleColumns, widths, width))
         {
             WriteRow(headings, columns, isHeading: true);
-            foreach (var row in table.Rows)
+            foreach (var row in rows)
             {
                 WriteRow(row, columns, isHeading: false);
             }
         }
 
-        int MeasureColumn(int column) => table.Rows.Max(r => r[column].Text.Length) is > 0 and var maxLength
-            ? Math.Max(maxLength, headings[column].Text.Length)
+        int MeasureColumn(int column) => rows.Max(r => r[column].Text.Length) is > 0 and var maxLength
+            ? Math.Max(maxLength, Math.Min(maxWidth.Heading, headings[column].Text.Length))
             : 0;
 
         void WriteRow(IReadOnlyList<TableCell> rowCells, List<int> columns, bool isHeading)
@@ -72,13 +82,14 @@ internal static class TextTableWriter
         yield return block;
     }
 
-    /// <summary>Wraps text, preferably after a space, period, comma or hyphen in the second half of the line.</summary>
+    /// <summary>Wraps text, preferably before a parenthesis or after a space or punctuation in the second half of the line.</summary>
     private static IEnumerable<string> WrapCell(string text, int width)
     {
         while (text.Length > width)
         {
             var end = text.AsSpan(0, width).LastIndexOfAny(" .,-") + 1;
-            end = end > width / 2 ? end : width;
+            var parenthesis = text.AsSpan(0, width).LastIndexOf(" (") + 1;
+            end = parenthesis > 0 ? parenthesis : end > width / 2 ? end : width;
             yield return text[..end].TrimEnd();
             text = text[end..];
         }

@@ -64,7 +64,10 @@ internal sealed record RunbookContext
     /// <summary>The first step for the problem in <see cref="Wrong"/>.</summary>
     public string? DoNow { get; init; }
 
-    /// <summary>A notice that the alert may already be resolved. Null if there is a problem or the cluster state is unknown.</summary>
+    /// <summary>
+    /// A notice that the alert may already be resolved, or the finding that suggests otherwise. Null if there is a problem that requires
+    /// action or the cluster state is unknown.
+    /// </summary>
     public string? Notice { get; init; }
 
     /// <summary>Creates the context from the configuration alone.</summary>
@@ -112,10 +115,7 @@ internal sealed record RunbookContext
             InitialCluster = namedMembers.Count == 0
                 ? null : string.Join(',', namedMembers.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
             Exporter = exporter?.ToString().TrimEnd('/'),
-            Notice = HasNoProblems(diagnosis, affected)
-                ? $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {state.Name}"}. "
-                    + "Confirm that the alert is still firing before you act."
-                : null,
+            Notice = GetNotice(diagnosis, affected),
         };
         return context.WithCredentials(configuration) with { HasForeignPaths = true };
     }
@@ -174,7 +174,21 @@ internal sealed record RunbookContext
         return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
     }
 
-    private static bool HasNoProblems(Diagnosis diagnosis, EndpointHealth? affected) => affected is null ? diagnosis.IsHealthy
+    private static string? GetNotice(Diagnosis diagnosis, EndpointHealth? affected)
+    {
+        if (!RequiresNoAction(diagnosis, affected))
+        {
+            return null;
+        }
+
+        var abnormal = diagnosis.Findings.FirstOrDefault(f => affected is null ? f.AlertsIfLasting
+            : f.DegradedEndpoints.Contains(affected.Label) || (f.AlertsIfLasting && (f.Endpoint ?? affected.Label) == affected.Label));
+        return abnormal is not null ? $"The exporter currently reports: {abnormal.Text}."
+            : $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {diagnosis.State.Name}"}. "
+                + "Confirm that the alert is still firing before you act.";
+    }
+
+    private static bool RequiresNoAction(Diagnosis diagnosis, EndpointHealth? affected) => affected is null ? diagnosis.IsHealthy
         : affected.IsHealthy
             && diagnosis.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
 

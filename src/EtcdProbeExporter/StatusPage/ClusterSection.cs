@@ -4,10 +4,13 @@ using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
-/// <summary>Renders one cluster on the status page: key facts and the first step, then endpoints, findings and history.</summary>
+/// <summary>
+/// Renders one cluster on the status page: key facts and the first step, then endpoints, metrics, findings and history.
+/// </summary>
 internal static class ClusterSection
 {
     /// <summary>The shared procedure that several first steps refer to. It has no alert, so no finding links to it.</summary>
@@ -23,16 +26,24 @@ internal static class ClusterSection
         WriteFirstStep(html, report);
         EndpointSection.Write(html, report);
         WriteFailures(html, report.State);
+        if (CurrentMetricsTable.Create(report.Diagnosis) is { } metrics)
+        {
+            html.Add($"<h3>{metrics.Title}</h3>\n");
+            MemberMetricsSection.Write(html, metrics, $"metrics {report.Name}");
+        }
+
         FindingList.Write(html, report.Diagnosis);
         IncidentSection.Write(html, report);
         StateHistorySection.Write(html, report);
         html.AddLiteral("</section>\n");
     }
 
-    public static string GetCssClass(Diagnosis diagnosis) => diagnosis.IsHealthy ? "ok"
+    public static string GetCssClass(Diagnosis diagnosis) => diagnosis.IsAllClear ? "ok"
+        : diagnosis.IsHealthy ? StatusWording.Notice
         : diagnosis.Findings[0].Level == Severity.Critical ? "critical" : "warning";
 
-    public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis.IsHealthy ? "healthy" : diagnosis.Findings[0].Level.Label();
+    public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis.IsAllClear ? "healthy"
+        : diagnosis.IsHealthy ? StatusWording.Notice : diagnosis.Findings[0].Level.Label();
 
     /// <summary>
     /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. The cluster must have a finding.
@@ -40,13 +51,13 @@ internal static class ClusterSection
     public static string GetProblem(ClusterReport report) =>
         report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident) ? incident.Sentence
             : (report.Diagnosis.Findings.FirstOrDefault(f => f.Cause is not null && f.Cause == report.Diagnosis.FirstStep?.Cause)
-                ?? report.Diagnosis.Findings[0]).Summary;
+                ?? StatusWording.FindNotice(report.Diagnosis) ?? report.Diagnosis.Findings[0]).Summary;
 
     /// <summary>Writes the main problem and the first step. An incident that is recovering appears only in the list of incidents.</summary>
     private static void WriteFirstStep(HtmlBuilder html, ClusterReport report)
     {
         var diagnosis = report.Diagnosis;
-        if (diagnosis.IsHealthy && diagnosis.FirstStep is null)
+        if (diagnosis.IsAllClear && diagnosis.FirstStep is null)
         {
             return;
         }
@@ -60,6 +71,10 @@ internal static class ClusterSection
                 var path = RunbookLink.GetPath(StartupRunbook, report.Name, step.Endpoint);
                 html.Add($"<p><a href=\"{path}\">{StartupRunbook} runbook</a></p>\n");
             }
+        }
+        else if (diagnosis.IsHealthy)
+        {
+            html.Add($"<p>{StatusWording.NoticeSentence}</p>\n");
         }
 
         html.AddLiteral("</div>\n");

@@ -28,7 +28,7 @@ internal static class EndpointSection
         }
 
         html.AddLiteral("</tr></thead>\n");
-        foreach (var endpoint in EndpointTable.OrderBySeverity(cluster.State))
+        foreach (var endpoint in EndpointTable.OrderBySeverity(cluster.Diagnosis))
         {
             WriteEndpoint(html, endpoint, cluster);
         }
@@ -39,8 +39,9 @@ internal static class EndpointSection
 
     private static void WriteEndpoint(HtmlBuilder html, EndpointHealth endpoint, ClusterReport cluster)
     {
-        var row = EndpointTable.CreateProbeRow(endpoint, cluster.State);
-        var level = EndpointTable.GetSeverity(endpoint, cluster.State);
+        var row = EndpointTable.CreateProbeRow(endpoint, cluster.Diagnosis);
+        var level = EndpointTable.GetSeverity(endpoint, cluster.Diagnosis);
+        var isDegraded = cluster.Diagnosis.IsDegraded(endpoint);
         var (address, name, cssClass) = (row[0].Text, row[1].Text, SeverityStyle.GetCssClass(level));
         html.Add($"<tbody data-level=\"{cssClass}\"><tr><th scope=\"row\"><strong>{(name.Length > 0 ? name : address)}</strong>");
         if (GetRole(endpoint, cluster.State) is { } role)
@@ -48,9 +49,9 @@ internal static class EndpointSection
             html.Add($" <span class=\"role\">{role}</span>");
         }
 
-        html.Add($"<small>{(name.Length > 0 ? address : "")}</small></th><td class=\"state\" title=\"{endpoint.State.Label()}\">");
-        html.Add($"<span class=\"badge {cssClass}\">{endpoint.Traits.DisplayName}</span>");
-        if (level != Severity.Info)
+        html.Add($"<small>{(name.Length > 0 ? address : "")}</small></th><td class=\"state\" title=\"{row[2].Text}\">");
+        html.Add($"<span class=\"badge {cssClass}\">{(isDegraded ? StatusWording.Degraded : endpoint.Traits.DisplayName)}</span>");
+        if (level != Severity.Info && !isDegraded)
         {
             html.Add($"<small>since {TimeFormat.FormatRecent(GetStateSince(endpoint, cluster), cluster.TakenAt)}</small>");
         }

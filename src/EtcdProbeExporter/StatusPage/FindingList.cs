@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -8,7 +9,7 @@ internal static class FindingList
 {
     public static void Write(HtmlBuilder html, Diagnosis diagnosis)
     {
-        html.AddLiteral("<h3>Findings</h3>\n").AddLiteral(diagnosis.IsHealthy ? "<p>No problems found.</p>\n" : "");
+        html.AddLiteral("<h3>Findings</h3>\n").AddLiteral(diagnosis.IsAllClear ? "<p>No problems found.</p>\n" : "");
         if (diagnosis.Findings.Count == 0)
         {
             return;
@@ -17,7 +18,7 @@ internal static class FindingList
         html.AddLiteral("<ul class=\"findings\">\n");
         foreach (var (finding, text, step) in diagnosis.FormatFindings())
         {
-            var level = finding.Level.Label();
+            var level = StatusWording.GetLabel(finding);
             html.Add($"<li><span class=\"badge {level}\">{level}</span><div>");
             if (finding is { IsFault: true, Endpoint: not null } && text != finding.Summary)
             {

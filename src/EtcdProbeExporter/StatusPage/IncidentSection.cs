@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -31,6 +32,7 @@ internal static class IncidentSection
             html.Add($"</span> {(isOngoing ? "" : incident.Sentence)}</summary>\n"); // An ongoing incident leads the cluster's section.
             LabeledValue.WriteList(html, "values", GetImpact(incident));
             IncidentChart.Write(html, incident, report.TakenAt);
+            WriteMemberMetrics(html, incident);
             WriteEvents(html, incident, TimeFormat.CreateIncidentFormatter(incident, report.TakenAt));
             html.AddLiteral("</details>\n");
         }
@@ -65,6 +67,18 @@ internal static class IncidentSection
         if (incident.EndedBy is { } end)
         {
             yield return new("Ended by", end);
+        }
+    }
+
+    /// <summary>The table is collapsed while the incident is open, because the current metrics are shown above.</summary>
+    private static void WriteMemberMetrics(HtmlBuilder html, Incident incident)
+    {
+        if (IncidentMetricsTable.Create(incident) is { } table)
+        {
+            html.Add($"<details class=\"minor\" data-key=\"worst {incident.Id}\"").AddLiteral(incident.Ended is null ? "" : " open");
+            html.Add($"><summary>{table.Title}</summary>\n");
+            MemberMetricsSection.Write(html, table, $"metrics {incident.Id}");
+            html.AddLiteral("</details>\n");
         }
     }
 

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -33,17 +34,25 @@ internal static class StateHistorySection
         var rows = endpoints.Zip(names)
             .Select(e => (
                 Name: hasUniqueNames ? e.Second : e.First.Label,
-                Bands: StateHistory.GetBands(e.First, cluster, from)))
+                Bands: StateHistory.GetBands(e.First, cluster, from),
+                IsDegraded: cluster.Diagnosis.IsDegraded(e.First)))
             .ToList();
-        var visibleNames = rows.OrderBy(row => row.Bands.All(IsHealthyOrUnknown)).Take(MaxRows).Select(row => row.Name).ToHashSet();
+        var visibleNames = rows.OrderBy(row => !row.IsDegraded && row.Bands.All(IsHealthyOrUnknown))
+            .Take(MaxRows).Select(row => row.Name).ToHashSet();
         html.Add($"<h3>{FormatHeading(incidentCount, knownSince > from ? knownSince : null, to)}</h3>\n<div class=\"drawing day\">\n");
-        foreach (var (name, bands) in rows.Where(row => visibleNames.Contains(row.Name)))
+        foreach (var (name, bands, isDegraded) in rows.Where(row => visibleNames.Contains(row.Name)))
         {
             html.Add($"<span>{name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
             html.Add($"aria-label=\"{name} in the last 24 hours\">");
             foreach (var band in bands.OrderByDescending(IsHealthyOrUnknown)) // Unhealthy bands may be widened, so they are drawn on top.
             {
                 WriteBand(html, name, band, cluster);
+            }
+
+            if (isDegraded) // The history records only states, so the start of a degradation is unknown.
+            {
+                html.Add($"<rect class=\"warning\" x=\"{Width - MinUnhealthyWidth}\" width=\"{MinUnhealthyWidth}\" height=\"12\">");
+                html.Add($"<title>{name}: {StatusWording.Degraded} now</title></rect>");
             }
 
             html.AddLiteral("</svg>\n");
@@ -75,14 +84,20 @@ internal static class StateHistorySection
         }
 
         html.Add($"<rect class=\"{cssClass}\" x=\"{Math.Min(from, Width - width)}\" width=\"{width}\" height=\"12\"><title>{name}: ");
-        html.Add(
-            $"{(band.State is { } knownState ? EndpointStateTraits.Get(knownState).DisplayName : "no data")} from "
-                + $"{TimeFormat.FormatRecent(band.From, cluster.TakenAt)} ");
+        html.Add($"{DescribeBand(band, cluster)} from {TimeFormat.FormatRecent(band.From, cluster.TakenAt)} ");
         html.Add($"to {TimeFormat.FormatRecent(band.To, cluster.TakenAt)}</title></rect>");
         html.AddLiteral(incident is null ? "" : "</a>");
 
         int GetX(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((cluster.TakenAt - at) / Window)));
     }
+
+    // The healthy state includes periods in which the endpoint was degraded.
+    private static string DescribeBand(StateBand band, ClusterReport cluster) => band.State switch
+    {
+        null => "no data",
+        EndpointState.Healthy when !cluster.Diagnosis.IsAllClear => "no fault",
+        { } state => EndpointStateTraits.Get(state).DisplayName,
+    };
 
     private static string FormatHeading(int incidentCount, DateTimeOffset? knownSince, DateTimeOffset now) =>
         (incidentCount, knownSince) switch

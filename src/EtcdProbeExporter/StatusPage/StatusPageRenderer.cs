@@ -76,9 +76,9 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
 
     private static void WriteOverview(HtmlBuilder html, IReadOnlyList<ClusterReport> clusters)
     {
-        var unhealthy = clusters.Where(c => !c.Diagnosis.IsHealthy).OrderBy(c => c.Diagnosis.Findings[0].Level)
+        var unhealthy = clusters.Where(c => !c.Diagnosis.IsAllClear).OrderBy(c => c.Diagnosis.Findings[0].Level)
             .ThenBy(c => c.State.Probes.IsWritable).ToList(); // Unwritable clusters sort before writable ones.
-        var healthy = clusters.Where(c => c.Diagnosis.IsHealthy).ToList();
+        var healthy = clusters.Where(c => c.Diagnosis.IsAllClear).ToList();
         var healthyCount = unhealthy.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
         html.Add($"<p class=\"fleet\">{healthyCount} clusters are healthy.</p>\n");
         if (unhealthy.Count > 0)
@@ -139,11 +139,13 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
     private static string FormatTitle(IReadOnlyList<ClusterReport> clusters)
     {
         var unhealthy = clusters.Where(c => !c.Diagnosis.IsHealthy).Select(c => c.Name).ToList();
-        return unhealthy.Count switch
+        var (label, names) = unhealthy.Count > 0 ? ("PROBLEM", unhealthy)
+            : ("NOTICE", [.. clusters.Where(c => !c.Diagnosis.IsAllClear).Select(c => c.Name)]);
+        return names.Count switch
         {
             0 => $"OK: {(clusters.Count == 1 ? clusters[0].Name : $"{clusters.Count} clusters")}",
-            <= 3 => $"PROBLEM: {string.Join(", ", unhealthy)}",
-            var n => $"PROBLEM: {n} of {clusters.Count} clusters",
+            <= 3 => $"{label}: {string.Join(", ", names)}",
+            var n => $"{label}: {n} of {clusters.Count} clusters",
         };
     }
 

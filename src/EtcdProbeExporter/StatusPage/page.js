@@ -8,8 +8,10 @@ async function refresh() {
       if (!answer.ok) throw new Error("HTTP " + answer.status);
       const fresh = new DOMParser().parseFromString(await answer.text(), "text/html");
       const open = new Map([...document.querySelectorAll("#status details")].map(d => [d.dataset.key, d.open]));
+      const scrolled = new Map([...document.querySelectorAll("#status .scroll")].map(s => [s.dataset.key, s.scrollLeft]));
       document.getElementById("status").replaceWith(fresh.getElementById("status"));
       document.querySelectorAll("#status details").forEach(d => { if (open.has(d.dataset.key)) d.open = open.get(d.dataset.key); });
+      document.querySelectorAll("#status .scroll").forEach(s => { s.scrollLeft = scrolled.get(s.dataset.key) ?? 0; });
       document.title = fresh.title;
     } catch (e) {
       let note = document.getElementById("stale");

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Incidents;

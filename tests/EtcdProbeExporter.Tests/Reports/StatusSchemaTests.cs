@@ -39,6 +39,7 @@ public sealed class StatusSchemaTests
         [typeof(Fault)] = "fault",
         [typeof(IncidentCost)] = "cost",
         [typeof(EndpointCost)] = "endpoint_cost",
+        [typeof(WorstMemberMetrics)] = "worst_member_metrics",
         [typeof(TimelineEvent)] = "event",
     };
 
@@ -114,7 +115,8 @@ public sealed class StatusSchemaTests
         // Get-only properties cannot be declared required. The excluded ones stay optional because older releases lack them.
         if (context.TypeInfo.Properties is [_, ..] properties && properties.All(p => p.Set is null) && node is JsonObject getOnlyObject)
         {
-            var requiredNames = properties.Select(p => p.Name).Except(["incident", "first_step", "upgrade"]);
+            var requiredNames = properties.Select(p => p.Name)
+                .Except(["incident", "first_step", "upgrade", "member_metrics", "member_metrics_error", "alerts_if_lasting"]);
             getOnlyObject["required"] = new JsonArray([.. requiredNames.Select(required => (JsonNode)required)]);
         }
 

@@ -65,8 +65,8 @@ public sealed class StatusTextFormatterTests
     /// <summary>Puts are rarely attempted during an alarm, so the last result is an outdated success.</summary>
     [Fact]
     public void Put_column_shows_rejected_during_an_alarm() =>
-        EndpointTable.CreateProbeTable(TestClusters.CreateState(
-            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1))], stateOverrides: (1, EndpointState.NoSpace, null)))
+        EndpointTable.CreateProbeTable(Diagnosis.Diagnose(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1))], stateOverrides: (1, EndpointState.NoSpace, null))))
             .Rows[0][3].Should().Be(new TableCell("rejected", Severity.Critical));
 
     [Fact]

@@ -1,8 +1,9 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Tests.Reports;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Tests.Incidents;
 
-namespace EtcdProbeExporter.Tests.Incidents;
+namespace EtcdProbeExporter.Tests.Reports;
 
 /// <summary>Tests the output of the <c>report</c> subcommand.</summary>
 public sealed class IncidentReportFormatterTests

@@ -1,8 +1,9 @@
 using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Incidents;
 
-namespace EtcdProbeExporter.Incidents;
+namespace EtcdProbeExporter.Reports;
 
 /// <summary>Formats incidents for the <c>report</c> subcommand, as terminal text or as Markdown for a postmortem.</summary>
 internal static class IncidentReportFormatter
@@ -22,6 +23,11 @@ internal static class IncidentReportFormatter
             {
                 text.Append("  ").Append(name.PadRight(LabelWidth))
                     .Append(TextWrapper.Wrap(value, LabelWidth + 2, new string(' ', LabelWidth + 2), width));
+            }
+
+            if (IncidentMetricsTable.Create(incident) is { } metrics)
+            {
+                AppendTextTable(text, metrics, width);
             }
 
             text.Append("  timeline\n");
@@ -48,6 +54,11 @@ internal static class IncidentReportFormatter
             foreach (var (name, value, isCommand) in GetSummaryRows(incident, now, exporter))
             {
                 text.Append($"| {name} | {(isCommand ? $"`{EscapeMarkdown(value)}`" : EscapeMarkdown(value))} |\n");
+            }
+
+            if (IncidentMetricsTable.Create(incident) is { } metrics)
+            {
+                AppendMarkdownTable(text, metrics);
             }
 
             text.Append("\n| UTC | event |\n|---|---|\n");
@@ -85,6 +96,30 @@ internal static class IncidentReportFormatter
         }
 
         return string.Join("; ", parts);
+    }
+
+    private static void AppendTextTable(StringBuilder text, MemberMetricsTable table, int width)
+    {
+        const string Indent = "    ";
+        var lines = new StringBuilder();
+        MemberMetricsTextWriter.Write(lines, table, width - Indent.Length, (cell, _, _) => cell);
+        text.Append("  ").AppendJoin($"\n{Indent}", lines.ToString().TrimEnd('\n').Split('\n')).Append('\n');
+    }
+
+    private static void AppendMarkdownTable(StringBuilder text, MemberMetricsTable table)
+    {
+        text.Append($"\n{table.Title}:\n\n");
+        AppendRow("", table.Members.Select(member => member.Text));
+        text.Append('|').AppendJoin("", Enumerable.Repeat("---|", table.Members.Count + 1)).Append('\n');
+        foreach (var row in table.Rows)
+        {
+            AppendRow(row.Label, row.Cells.Select(MemberMetricsTable.FormatCell));
+        }
+
+        text.AppendJoin("", table.Notes.Select(note => $"\n{EscapeMarkdown(note)}\n"));
+
+        void AppendRow(string label, IEnumerable<string> cells) =>
+            text.Append("| ").AppendJoin(" | ", cells.Prepend(label).Select(EscapeMarkdown)).Append(" |\n");
     }
 
     private static IEnumerable<ReportRow> GetSummaryRows(Incident incident, DateTimeOffset now, Uri? exporter)
@@ -145,9 +180,11 @@ internal static class IncidentReportFormatter
         }
     }
 
-    /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML.</summary>
+    /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML, links or images.</summary>
     private static string EscapeMarkdown(string text) => text
         .Replace("\n", " ", StringComparison.Ordinal)
+        .Replace("\\", "\\\\", StringComparison.Ordinal)
+        .Replace("](", "]\\(", StringComparison.Ordinal)
         .Replace("|", "\\|", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal);
 

@@ -1,0 +1,154 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>Builds the table of the members' current metrics. Rows that only help to explain a problem appear while there is one.</summary>
+internal static class CurrentMetricsTable
+{
+    private const string NoObservation = "none";
+
+    /// <summary>How much the latest disk latency must differ from that of the whole window to get its own row.</summary>
+    private const int ChangeFactor = 4;
+
+    /// <summary>Younger samples are presented as current.</summary>
+    private static readonly TimeSpan MinStatedAge = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the table, or null if no member has metrics or a reason for their absence.</summary>
+    public static MemberMetricsTable? Create(Diagnosis diagnosis)
+    {
+        var all = MemberColumn.GetAll(diagnosis.State);
+        if (all.TrueForAll(c => c.Metrics is null && c.Endpoint.Probes.MetricsError is null))
+        {
+            return null;
+        }
+
+        var columns = MemberColumn.Limit(all, diagnosis);
+        var rows = all.Exists(c => c.Metrics is not null) ? GetRows(columns, diagnosis).ToList() : [];
+        return MemberMetricsTable.Create(
+            FormatTitle([.. columns.Select(c => c.Metrics).OfType<MemberMetricsSummary>()], diagnosis.State.Probes.TakenAt),
+            columns.Select(c => c.Heading),
+            rows,
+            GetNotes(columns, rows, all.Count - columns.Count).Concat(MissingMetricsNotes.Create(all)));
+    }
+
+    private static IEnumerable<MemberMetricsRow> GetRows(List<MemberColumn> columns, Diagnosis diagnosis)
+    {
+        var metrics = columns.ConvertAll(c => c.Metrics);
+        MemberMetricsRow[] limits = [MemberMetricsRows.OpenFiles(metrics), CreateQuotaRow(columns)];
+        return
+        [
+            .. GetDiskRows(MemberMetricsRows.WalFsync, MemberThresholds.WalFsync, m => m.WalFsync, m => m.RecentWalFsync),
+            .. GetDiskRows(
+                MemberMetricsRows.BackendCommit, MemberThresholds.BackendCommit, m => m.BackendCommit, m => m.RecentBackendCommit),
+            .. PeerRoundTripRows.Create(columns, diagnosis),
+            .. diagnosis.IsAllClear ? [] : GetPeerLoadRows(columns),
+            MemberMetricsRows.Cpu(metrics.Select(m => m?.CpuCores)),
+            .. diagnosis.IsAllClear ? [] : GetCpuWaitRows(metrics),
+            MemberMetricsRows.Memory(metrics.Select(m => m?.ResidentMemoryBytes)),
+            MemberMetricsRows.WriteRate(metrics.Select(m => m?.WritesPerSecond)),
+            MemberMetricsRows.Elections(metrics.Select(m => m?.LeaderChanges)),
+            .. limits.Where(row => row.IsHighlighted),
+        ];
+
+        // On a busy cluster, the many fast operations from before a disk slowed down dominate the p99 of the window.
+        IEnumerable<MemberMetricsRow> GetDiskRows(
+            Func<IEnumerable<TableCell>, MemberMetricsRow> createRow,
+            LatencyThreshold threshold,
+            Func<MemberMetricsSummary, LatencyHistogram?> window,
+            Func<MemberMetricsSummary, LatencyHistogram?> recent)
+        {
+            yield return createRow(columns.Select(c => CreateDiskCell(c, window, threshold)));
+            if (!diagnosis.IsAllClear && metrics.Exists(m => m is not null && HasChanged(window(m), recent(m), threshold)))
+            {
+                yield return createRow(columns.Select(c => CreateDiskCell(c, recent, threshold))) with { Label = "  last few seconds" };
+            }
+        }
+    }
+
+    private static IEnumerable<MemberMetricsRow> GetPeerLoadRows(List<MemberColumn> columns)
+    {
+        yield return MemberMetricsRows.Create(
+            "Peer traffic in", columns.Select(c => c.Metrics?.PeerReceivedBytesPerSecond), v => $"{DisplayFormat.FormatBytes((long)v)}/s");
+        if (RaftLagRow.Create(columns) is { IsHighlighted: true } lag)
+        {
+            yield return lag;
+        }
+    }
+
+    private static MemberMetricsRow[] GetCpuWaitRows(List<MemberMetricsSummary?> metrics) =>
+    [
+        MemberMetricsRows.GcPause(metrics.ConvertAll(m => m?.MeanGcPause)),
+        MemberMetricsRows.ResponseTime(metrics.ConvertAll(m => m?.ResponseTime)),
+    ];
+
+    private static TableCell CreateDiskCell(
+        MemberColumn column, Func<MemberMetricsSummary, LatencyHistogram?> select, LatencyThreshold threshold)
+    {
+        var latency = column.Metrics is { } metrics ? select(metrics) : null;
+        return latency is { Count: 0 } ? new(NoObservation, column.Endpoint.Traits.HasStallLocation ? Severity.Warning : null)
+            : MemberMetricsRows.CreateLatencyCell(latency?.P99, threshold.Evaluate(latency));
+    }
+
+    private static bool HasChanged(LatencyHistogram? window, LatencyHistogram? recent, LatencyThreshold threshold) =>
+        threshold.Evaluate(window) != threshold.Evaluate(recent)
+            && (recent?.P99 >= window?.P99 * ChangeFactor || window?.P99 >= recent?.P99 * ChangeFactor);
+
+    private static MemberMetricsRow CreateQuotaRow(List<MemberColumn> columns) => new(
+        "Quota used",
+        [
+            .. columns.Select(c => (
+                    Size: c.Endpoint.Probes.Status?.DbSize ?? c.Metrics?.DbSizeBytes,
+                    Quota: c.Endpoint.Probes.Status?.DbSizeQuota ?? c.Metrics?.QuotaBytes))
+                .Select(db => db is ({ } size, > 0 and { } quota)
+                    ? new TableCell(
+                        $"{Math.Floor(100.0 * size / quota)}% of {DisplayFormat.FormatBytes(quota)}",
+                        MemberThresholds.EvaluateQuota(size, quota))
+                    : MemberMetricsRow.Unknown),
+        ],
+        "Quota used: at 100%, etcd raises the NOSPACE alarm and rejects writes.");
+
+    private static IEnumerable<string> GetNotes(List<MemberColumn> columns, List<MemberMetricsRow> rows, int omittedCount)
+    {
+        var cells = rows.SelectMany(row => row.Cells).ToList();
+        var stalled = columns.Where(c => c.Metrics is not null && c.Endpoint.Traits.HasStallLocation).Select(c => c.Heading.Name).ToList();
+        if (stalled.Count > 0)
+        {
+            yield return $"Writes are stalled on {DisplayFormat.JoinNames(stalled)}. An fsync or commit is counted only when it completes, "
+                + $"so a hung disk shows \"{NoObservation}\" or its earlier latency.";
+        }
+        else if (cells.Exists(cell => cell.Text == NoObservation))
+        {
+            yield return $"{NoObservation}: nothing completed in this window. That is normal only without writes.";
+        }
+
+        if (cells.Exists(cell => cell.Text.EndsWith(PeerRoundTripRows.SinceStartMarker, StringComparison.Ordinal)))
+        {
+            yield return PeerRoundTripRows.SinceStartNote;
+        }
+
+        if (omittedCount > 0 && rows.Count > 0)
+        {
+            yield return $"Members not shown: {omittedCount}. The JSON output has all of them.";
+        }
+    }
+
+    private static string FormatTitle(List<MemberMetricsSummary> metrics, Instant now)
+    {
+        const string Title = "Member metrics";
+        if (metrics.Count == 0)
+        {
+            return Title;
+        }
+
+        var windows = metrics.Select(m => m.Window).Where(window => window > TimeSpan.Zero).Order().ToList();
+        var period = windows.Count == 0 ? " from one sample (rates and latencies need two)"
+            : windows[0] >= windows[^1] * 0.75 || windows[^1] - windows[0] < TimeSpan.FromSeconds(2)
+                ? $" over {DisplayFormat.FormatDuration(windows[^1])}"
+            : $" over {DisplayFormat.FormatDuration(windows[0])} to {DisplayFormat.FormatDuration(windows[^1])}";
+        var age = now - metrics.Min(m => m.SampledAt);
+        return Title + period + (age < MinStatedAge ? "" : $", sampled up to {DisplayFormat.FormatDuration(age)} ago");
+    }
+}

@@ -1,0 +1,58 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Incidents;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>Builds the table of each member's worst metrics during an incident.</summary>
+internal static class IncidentMetricsTable
+{
+    /// <summary>Keeps a value from a damaged journal within the range of <see cref="TimeSpan"/>.</summary>
+    private const double MaxSeconds = 365 * 86400;
+
+    /// <summary>Returns the table, or null if the incident has no member metrics.</summary>
+    public static MemberMetricsTable? Create(Incident incident)
+    {
+        if (incident.MemberMetrics is not { Count: > 0 } members)
+        {
+            return null;
+        }
+
+        var openFiles = MemberMetricsRows.OpenFiles(
+            members.Select(m => new MemberMetricsSummary { OpenFiles = m.OpenFiles, MaxOpenFiles = m.MaxOpenFiles }));
+        MemberMetricsRow[] rows =
+        [
+            MemberMetricsRows.WalFsync(members.Select(m => CreateCell(m.WalFsyncP99Seconds, MemberThresholds.WalFsync))),
+            MemberMetricsRows.BackendCommit(members.Select(m => CreateCell(m.BackendCommitP99Seconds, MemberThresholds.BackendCommit))),
+            MemberMetricsRows.PeerRoundTrip(members.Select(CreatePeerCell)),
+            MemberMetricsRows.Cpu(members.Select(m => m.CpuCores)),
+            MemberMetricsRows.GcPause([.. members.Select(m => ToTimeSpan(m.GcPauseSeconds))]),
+            MemberMetricsRows.ResponseTime([.. members.Select(m => ToTimeSpan(m.ResponseTimeSeconds))]),
+            MemberMetricsRows.Memory(members.Select(m => m.ResidentMemoryBytes)),
+            MemberMetricsRows.WriteRate(members.Select(m => m.WritesPerSecond)),
+            MemberMetricsRows.Elections(members.Select(m => m.LeaderChanges)),
+            .. openFiles.IsHighlighted ? [openFiles] : Array.Empty<MemberMetricsRow>(),
+        ];
+        var headings = members.Select(m => new MemberHeading(UntrustedText.Sanitize(
+            m.Member.Length > 0 && members.Count(other => other.Member == m.Member) == 1 ? m.Member : m.Endpoint)));
+        string[] notes = incident.Faults.Any(f => f.Stall is not null) ? ["An fsync or commit is counted only when it completes."] : [];
+        var table = MemberMetricsTable.Create("Worst member metrics, each over up to a minute", headings, rows, notes);
+        return table.Rows.Count > 0 ? table : null;
+    }
+
+    private static TableCell CreatePeerCell(WorstMemberMetrics member) =>
+        CreateCell(member.PeerRoundTripP99Seconds, MemberThresholds.PeerRoundTrip) is var cell && cell.Level is not null
+            && member.SlowestPeer is { } peer ? cell with { Text = $"{cell.Text} to {UntrustedText.Sanitize(peer)}" } : cell;
+
+    private static TableCell CreateCell(double? seconds, LatencyThreshold threshold)
+    {
+        var p99 = ToTimeSpan(seconds);
+        return MemberMetricsRows.CreateLatencyCell(
+            p99, p99 >= threshold.Critical ? Severity.Critical : p99 >= threshold.Warning ? Severity.Warning : null);
+    }
+
+    private static TimeSpan? ToTimeSpan(double? seconds) =>
+        seconds is { } value ? TimeSpan.FromSeconds(Math.Clamp(value, 0, MaxSeconds)) : null;
+}

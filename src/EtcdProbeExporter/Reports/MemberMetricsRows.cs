@@ -1,0 +1,72 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>Defines the label, format and legend of the rows that the current and the incident tables have in common.</summary>
+internal static class MemberMetricsRows
+{
+    private const int CpuWaitFactor = 10;
+
+    private static readonly TimeSpan MinSlowGcPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan MinSlowResponseTime = TimeSpan.FromMilliseconds(200);
+
+    private static readonly string CpuWaitLegend =
+        $"GC pause and /metrics response need no disk or peer. A member at {CpuWaitFactor} times the best is likely waiting for CPU. "
+        + "That also raises its disk latency and RTT, but not its CPU used.";
+
+    public static MemberMetricsRow WalFsync(IEnumerable<TableCell> cells) =>
+        new("WAL fsync p99", [.. cells], $"WAL fsync (disk): {FormatThreshold(MemberThresholds.WalFsync)}. Normal is below 10 ms.");
+
+    public static MemberMetricsRow BackendCommit(IEnumerable<TableCell> cells) =>
+        new("Backend commit p99", [.. cells], $"Backend commit (disk): {FormatThreshold(MemberThresholds.BackendCommit)}.");
+
+    public static MemberMetricsRow PeerRoundTrip(IEnumerable<TableCell> cells) => new(
+        "Peer RTT p99",
+        [.. cells],
+        $"Peer RTT (network): {FormatThreshold(MemberThresholds.PeerRoundTrip)}. Look for the member that all slow links have in common.");
+
+    public static MemberMetricsRow Cpu(IEnumerable<double?> cores) =>
+        Create("CPU used", cores, value => value < 10 ? $"{value:0.00} cores" : $"{value:0} cores");
+
+    public static MemberMetricsRow Memory(IEnumerable<long?> bytes) => Create("Memory", bytes, DisplayFormat.FormatBytes);
+
+    public static MemberMetricsRow WriteRate(IEnumerable<double?> perSecond) =>
+        Create("Write rate", perSecond, value => value < 10 ? $"{value:0.0}/s" : $"{value:0}/s");
+
+    public static MemberMetricsRow Elections(IEnumerable<long?> changes) => Create("Elections", changes, value => $"{value}");
+
+    /// <summary>A single member has nothing to be compared with, but a pause this long is abnormal on any machine.</summary>
+    public static MemberMetricsRow GcPause(IReadOnlyList<TimeSpan?> pauses) =>
+        CreateCpuWaitRow("GC pause", pauses, MinSlowGcPause, pauses.Count(p => p is not null) == 1 ? TimeSpan.Zero : pauses.Min());
+
+    public static MemberMetricsRow ResponseTime(IReadOnlyList<TimeSpan?> times) =>
+        CreateCpuWaitRow("/metrics response", times, MinSlowResponseTime, times.Min());
+
+    public static MemberMetricsRow OpenFiles(IEnumerable<MemberMetricsSummary?> members) => new(
+        "Open files",
+        [
+            .. members.Select(m => m is { OpenFiles: { } open, MaxOpenFiles: { } max }
+                ? new TableCell($"{open} of {max}", MemberThresholds.EvaluateOpenFiles(m)) : MemberMetricsRow.Unknown),
+        ],
+        $"Open files: etcd stops accepting clients about {MemberThresholds.ReservedFiles} files below the limit.");
+
+    /// <summary>Creates a row that is never highlighted.</summary>
+    public static MemberMetricsRow Create<T>(string label, IEnumerable<T?> values, Func<T, string> format)
+        where T : struct =>
+        new(label, [.. values.Select(v => v is { } value and not (double.NaN or double.PositiveInfinity)
+            ? new TableCell(format(value)) : MemberMetricsRow.Unknown)]);
+
+    public static TableCell CreateLatencyCell(TimeSpan? latency, Severity? level) =>
+        latency is { } value ? new(DisplayFormat.FormatLatency(value), level) : MemberMetricsRow.Unknown;
+
+    private static MemberMetricsRow CreateCpuWaitRow(string label, IEnumerable<TimeSpan?> values, TimeSpan floor, TimeSpan? best) => new(
+        label,
+        [.. values.Select(v => CreateLatencyCell(v, v > floor && v >= best * CpuWaitFactor ? Severity.Warning : null))],
+        CpuWaitLegend);
+
+    private static string FormatThreshold(LatencyThreshold threshold) =>
+        $"warning from {DisplayFormat.FormatLatency(threshold.Warning)}" + (threshold.Critical == TimeSpan.MaxValue ? ""
+            : $", critical ({MemberMetricsTable.GetMarker(Severity.Critical)}) from {DisplayFormat.FormatLatency(threshold.Critical)}");
+}

@@ -1,0 +1,34 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>Explains why members have no metrics, with one note for each distinct error.</summary>
+internal static class MissingMetricsNotes
+{
+    private const int MaxNotes = 3;
+    private const int MaxNames = 5;
+
+    private const string Fix = "set metrics_url in the configuration file to the address in etcd's --listen-metrics-urls, "
+        + "such as http://{host}:2381/metrics.";
+
+    public static IEnumerable<string> Create(IEnumerable<MemberColumn> columns)
+    {
+        var groups = columns.Where(c => c.Metrics is null && c.Endpoint.Probes.MetricsError is not null)
+            .GroupBy(c => Explain(c, c.Endpoint.Probes.MetricsError!), c => c.Heading.Name).ToList();
+        var notes = groups.Take(MaxNotes).Select(group => $"No metrics from {FormatNames([.. group])}: {group.Key}");
+        return groups.Count <= MaxNotes ? notes
+            : notes.Append($"No metrics from {FormatNames([.. groups.Skip(MaxNotes).SelectMany(names => names)])}: other errors.");
+    }
+
+    // If the client port fails as well, the metrics URL is not the problem.
+    private static string Explain(MemberColumn column, MemberMetricsError error) =>
+        $"{UntrustedText.Sanitize(error.Message).TrimEnd('.')}."
+            + (column.Endpoint.Traits is { HasNoResponse: true } or { IsDisconnected: true } ? ""
+                : error.IsTimeout ? $" The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}"
+                : $" To read them, {Fix}");
+
+    private static string FormatNames(IReadOnlyList<string> names) =>
+        DisplayFormat.JoinNames(names.Count > MaxNames ? [.. names.Take(MaxNames), $"{names.Count - MaxNames} more"] : names);
+}

@@ -1,0 +1,64 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>
+/// Builds the peer RTT rows. One row has each member's slowest link. If the links differ, each peer gets a row, so that the member that all
+/// slow links have in common fills one row and one column.
+/// </summary>
+internal static class PeerRoundTripRows
+{
+    public const string SinceStartMarker = "*";
+
+    public const string SinceStartNote = $"{SinceStartMarker} Since the member started, because etcd records the RTT only every 30 s.";
+
+    private const int DifferenceFactor = 4;
+
+    private static readonly TimeSpan MinDifference = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>Returns the member's round-trip times to the members in the list. etcd keeps reporting peers that were removed.</summary>
+    public static IEnumerable<PeerRoundTrip> GetCurrentPeers(MemberMetricsSummary? metrics, ClusterView view) =>
+        (metrics?.PeerRoundTrips ?? []).Where(peer => view.MemberList?.Any(m => m.Id == peer.PeerId) != false);
+
+    /// <summary>Returns the slowest link. A value from the window is preferred, because a value since the start may be long past.</summary>
+    public static PeerRoundTrip? FindSlowest(IEnumerable<PeerRoundTrip> peers) => peers.MaxBy(p => (!p.IsSinceStart, p.Latency.P99));
+
+    public static IReadOnlyList<MemberMetricsRow> Create(IReadOnlyList<MemberColumn> columns, Diagnosis diagnosis)
+    {
+        var view = diagnosis.State.View;
+        var links = columns.Select(c => GetCurrentPeers(c.Metrics, view).ToList()).ToList();
+        var allLinks = links.SelectMany(peers => peers).ToList();
+        if (!Differ(allLinks, diagnosis.IsAllClear))
+        {
+            return [MemberMetricsRows.PeerRoundTrip(links.Select(peers => CreateCell(FindSlowest(peers))))];
+        }
+
+        var columnIds = columns.Select(c => c.Id).ToList();
+        return
+        [
+            .. allLinks.OrderByDescending(link => link.Latency.P99).Select(link => link.PeerId).Distinct().Take(MemberColumn.MaxColumns)
+                .OrderBy(id => columnIds.IndexOf(id) is >= 0 and var index ? index : columnIds.Count).ThenBy(id => id)
+                .Select(CreatePeerRow),
+        ];
+
+        MemberMetricsRow CreatePeerRow(ulong id)
+        {
+            var name = columns.FirstOrDefault(c => c.Id == id)?.Heading.Name ?? MemberNames.Format(id, view.MemberList);
+            var cells = columns.Zip(links, (c, peers) => c.Id == id ? new TableCell("") : CreateCell(peers.Find(p => p.PeerId == id)));
+            return MemberMetricsRows.PeerRoundTrip(cells) with { Label = $"RTT to {name}" };
+        }
+    }
+
+    /// <summary>Links between zones always differ, so on a healthy cluster only an exceeded threshold counts.</summary>
+    private static bool Differ(List<PeerRoundTrip> links, bool isAllClear)
+    {
+        var (fastest, slowest) = (links.Min(link => link.Latency.P99), links.Max(link => link.Latency.P99));
+        return links.Select(MemberThresholds.EvaluatePeerRoundTrip).Distinct().Count() > 1
+            || (!isAllClear && slowest >= fastest * DifferenceFactor && slowest - fastest >= MinDifference);
+    }
+
+    private static TableCell CreateCell(PeerRoundTrip? link) => link?.Latency.P99 is not { } p99 ? MemberMetricsRow.Unknown
+        : new(DisplayFormat.FormatLatency(p99) + (link.IsSinceStart ? SinceStartMarker : ""), MemberThresholds.EvaluatePeerRoundTrip(link));
+}

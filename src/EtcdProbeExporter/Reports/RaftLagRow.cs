@@ -1,0 +1,32 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>Builds the row that shows how far each member's raft index is behind the most advanced member.</summary>
+internal static class RaftLagRow
+{
+    /// <summary>The entries that may be in flight on a quiet cluster, such as the probes' own writes.</summary>
+    private const int MinLag = 10;
+
+    public static MemberMetricsRow Create(IReadOnlyList<MemberColumn> columns)
+    {
+        var samples = columns.Select(c => c.Endpoint.Probes.Sample).ToList();
+        var writesPerSecond = columns.Max(c => c.Metrics?.WritesPerSecond);
+        return new(
+            "Raft entries behind",
+            [.. samples.Select(sample => sample is null || writesPerSecond is not { } rate ? MemberMetricsRow.Unknown
+                : CreateCell(GetLag(sample, samples.OfType<StatusSample>(), rate), rate))],
+            "Raft entries behind: normal is under a second of writes. A member falls behind if its disk, CPU or peer link is too slow.");
+    }
+
+    private static TableCell CreateCell(double lag, double writesPerSecond) =>
+        new($"{lag:0}", lag >= Math.Max(MinLag, writesPerSecond) ? Severity.Warning : null);
+
+    /// <summary>The members are not sampled at the same moment, so the entries written between two samples are subtracted.</summary>
+    private static double GetLag(StatusSample own, IEnumerable<StatusSample> all, double writesPerSecond) =>
+        all.Where(other => other.Status.ClusterId == own.Status.ClusterId && other.Status.RaftIndex > own.Status.RaftIndex)
+            .Select(other => other.Status.RaftIndex - own.Status.RaftIndex
+                - (writesPerSecond * Math.Max(0, (other.ReceivedAt - own.SentAt).TotalSeconds)))
+            .Append(0).Max();
+}

@@ -1,0 +1,25 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>The words that the status page and <c>check</c> use between "healthy" and "warning".</summary>
+internal static class StatusWording
+{
+    /// <summary>The label of a note that would fire an alert if it lasted, and of a cluster that has nothing worse.</summary>
+    public const string Notice = "notice";
+
+    public const string NoticeSentence = "No action is required yet, but an alert will fire if this lasts.";
+
+    /// <summary>The label of an endpoint whose state is healthy although a finding reports it as slow or near a limit.</summary>
+    public const string Degraded = "degraded";
+
+    /// <summary>Returns the first note that would fire an alert if it lasted, or null if there is none or something worse.</summary>
+    public static Finding? FindNotice(Diagnosis diagnosis) =>
+        diagnosis.IsHealthy ? diagnosis.Findings.FirstOrDefault(f => f.AlertsIfLasting) : null;
+
+    public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, AlertsIfLasting: true };
+
+    public static string GetLabel(Finding finding) => IsNotice(finding) ? Notice : finding.Level.Label();
+}

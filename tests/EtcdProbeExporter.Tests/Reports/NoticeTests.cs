@@ -1,0 +1,70 @@
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Runbooks;
+using EtcdProbeExporter.StatusPage;
+using EtcdProbeExporter.Tests.Incidents;
+using static EtcdProbeExporter.Tests.Reports.TestMetrics;
+
+namespace EtcdProbeExporter.Tests.Reports;
+
+/// <summary>Verifies that no view presents a cluster as healthy while a note would fire an alert if it lasted.</summary>
+public sealed class NoticeTests
+{
+    private static readonly ClusterReport AllDegraded =
+        new(WithNotice(Cluster(), "m1:2379", "m2:2379", "m3:2379")) { ObservedSince = TestClusters.Now.AddHours(-1) };
+
+    [Fact]
+    public void Check_leads_with_the_note_and_never_says_healthy() =>
+        StatusTextFormatter.Format(AllDegraded, useColor: false).Should()
+            .StartWith("prod: the disks are slow.\n  writable, leader m1")
+            .And.ContainAll(StatusWording.NoticeSentence, "notice    the disks are slow", "m1:2379   m1    degraded")
+            .And.NotContainAny("healthy", "No problems");
+
+    [Fact]
+    public void Page_leads_with_the_note_and_never_says_healthy() =>
+        Render(AllDegraded).Should()
+            .ContainAll(
+                "<title>NOTICE: prod", "prod <span class=\"badge notice\">notice<", "<p class=\"sentence\">the disks are slow<",
+                StatusWording.NoticeSentence, "<span class=\"badge warning\">degraded<", "m1: degraded now")
+            .And.NotContainAny("healthy", "No problems", "badge ok");
+
+    [Fact]
+    public void Degraded_endpoint_is_listed_before_healthy_ones() =>
+        EndpointTable.CreateProbeTable(WithNotice(Cluster(), "m3:2379")).Rows.Select(row => $"{row[1].Text} {row[2].Text} {row[2].Level}")
+            .Should().Equal("m3 degraded Warning", "m1 healthy Info", "m2 healthy Info");
+
+    [Fact]
+    public void Fleet_does_not_count_the_cluster_as_healthy()
+    {
+        var other = Cluster();
+
+        Render(new ClusterReport(AllClear(other with { Probes = other.Probes with { Name = "other" } })), AllDegraded).Should()
+            .ContainAll("<title>NOTICE: prod ", "1 of 2 clusters are healthy.", "<td data-of=\"Problem\">the disks are slow<");
+    }
+
+    [Fact]
+    public void JSON_keeps_healthy_and_the_state_and_flags_the_finding()
+    {
+        var cluster = JsonNode.Parse(new StatusDocument([AllDegraded], _ => null).ToString())!["clusters"]![0]!;
+
+        ((bool)cluster["healthy"]!).Should().BeTrue();
+        ((string?)cluster["endpoints"]![0]!["state"]).Should().Be("healthy");
+        cluster["findings"]!.AsArray().Select(finding => (bool)finding!["alerts_if_lasting"]!).Should().Equal(false, true);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("m2:2379")]
+    public void Runbook_quotes_the_note(string? endpoint) =>
+        RunbookContext.FromDiagnosis(WithNotice(Cluster()), null, endpoint, null).Notice.Should()
+            .Be("The exporter currently reports: the disks are slow.");
+
+    [Fact]
+    public void Timeline_does_not_call_a_degraded_endpoint_healthy_again() =>
+        TimelineEventFactory.FromChanges(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 1, 2)), AllDegraded.Diagnosis)
+            .Select(e => e.Text).Should().Contain("m2:2379 (m2) completes requests, but is degraded");
+
+    private static string Render(params ClusterReport[] reports) => new StatusPageRenderer("1", "/metrics").Render(reports, null, "")!;
+}
