@@ -20,13 +20,16 @@ internal static class IncidentMetricsTable
             return null;
         }
 
+        var names = members.Select(m => m.Member.Length > 0 && members.Count(o => o.Member == m.Member) == 1 ? m.Member : m.Endpoint)
+            .Select(name => UntrustedText.Sanitize(name)).ToList();
+        var shorten = MemberHeading.CreateShortener(names);
         var openFiles = MemberMetricsRows.OpenFiles(
             members.Select(m => new MemberMetricsSummary { OpenFiles = m.OpenFiles, MaxOpenFiles = m.MaxOpenFiles }));
         MemberMetricsRow[] rows =
         [
             MemberMetricsRows.WalFsync(members.Select(m => CreateCell(m.WalFsyncP99Seconds, MemberThresholds.WalFsync))),
             MemberMetricsRows.BackendCommit(members.Select(m => CreateCell(m.BackendCommitP99Seconds, MemberThresholds.BackendCommit))),
-            MemberMetricsRows.PeerRoundTrip(members.Select(CreatePeerCell)),
+            MemberMetricsRows.PeerRoundTrip(members.Select(m => CreatePeerCell(m, shorten))),
             MemberMetricsRows.Cpu(members.Select(m => m.CpuCores)),
             MemberMetricsRows.GcPause([.. members.Select(m => ToTimeSpan(m.GcPauseSeconds))]),
             MemberMetricsRows.ResponseTime([.. members.Select(m => ToTimeSpan(m.ResponseTimeSeconds))]),
@@ -35,16 +38,15 @@ internal static class IncidentMetricsTable
             MemberMetricsRows.Elections(members.Select(m => m.LeaderChanges)),
             .. openFiles.IsHighlighted ? [openFiles] : Array.Empty<MemberMetricsRow>(),
         ];
-        var headings = members.Select(m => new MemberHeading(UntrustedText.Sanitize(
-            m.Member.Length > 0 && members.Count(other => other.Member == m.Member) == 1 ? m.Member : m.Endpoint)));
+        var headings = names.Select(name => new MemberHeading(shorten(name)));
         string[] notes = incident.Faults.Any(f => f.Stall is not null) ? ["An fsync or commit is counted only when it completes."] : [];
         var table = MemberMetricsTable.Create("Worst member metrics, each over up to a minute", headings, rows, notes);
         return table.Rows.Count > 0 ? table : null;
     }
 
-    private static TableCell CreatePeerCell(WorstMemberMetrics member) =>
+    private static TableCell CreatePeerCell(WorstMemberMetrics member, Func<string, string> shorten) =>
         CreateCell(member.PeerRoundTripP99Seconds, MemberThresholds.PeerRoundTrip) is var cell && cell.Level is not null
-            && member.SlowestPeer is { } peer ? cell with { Text = $"{cell.Text} to {UntrustedText.Sanitize(peer)}" } : cell;
+            && member.SlowestPeer is { } peer ? cell with { Text = $"{cell.Text} to {shorten(UntrustedText.Sanitize(peer))}" } : cell;
 
     private static TableCell CreateCell(double? seconds, LatencyThreshold threshold)
     {

@@ -20,9 +20,12 @@ internal sealed record MemberColumn(EndpointHealth Endpoint, ulong? Id, MemberHe
             .Select(e => (Endpoint: e, Member: state.View.FindMember(e.Probes))).ToList();
         var uniqueNames = members.CountBy(m => m.Member?.Name ?? "").Where(name => name is { Key.Length: > 0, Value: 1 })
             .Select(name => name.Key).ToHashSet();
-        return members.ConvertAll(m => new MemberColumn(m.Endpoint, m.Member?.Id, new MemberHeading(
-            m.Member?.Name is { } name && uniqueNames.Contains(name) ? name : m.Endpoint.Label,
-            IsLeader: m.Member is { } member && member.Id == state.View.Leader?.MemberId)));
+        var names = members.ConvertAll(m => m.Member?.Name is { } name && uniqueNames.Contains(name) ? name : m.Endpoint.Label);
+        return
+        [
+            .. members.Zip(names.Select(MemberHeading.CreateShortener(names)), (m, name) => new MemberColumn(
+                m.Endpoint, m.Member?.Id, new(name, IsLeader: m.Member is { } member && member.Id == state.View.Leader?.MemberId))),
+        ];
     }
 
     /// <summary>Keeps the order, but only the <see cref="MaxColumns"/> members that are most likely to explain a problem.</summary>

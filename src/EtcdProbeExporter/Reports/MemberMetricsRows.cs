@@ -27,8 +27,7 @@ internal static class MemberMetricsRows
         [.. cells],
         $"Peer RTT (network): {FormatThreshold(MemberThresholds.PeerRoundTrip)}. Look for the member that all slow links have in common.");
 
-    public static MemberMetricsRow Cpu(IEnumerable<double?> cores) =>
-        Create("CPU used", cores, value => value < 10 ? $"{value:0.00} cores" : $"{value:0} cores");
+    public static MemberMetricsRow Cpu(IEnumerable<double?> cores) => Create("CPU used (cores)", cores, value => $"{value:0.00}");
 
     public static MemberMetricsRow Memory(IEnumerable<long?> bytes) => Create("Memory", bytes, DisplayFormat.FormatBytes);
 

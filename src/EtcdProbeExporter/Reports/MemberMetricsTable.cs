@@ -30,6 +30,13 @@ internal sealed record MemberMetricsTable(
 internal sealed record MemberHeading(string Name, bool IsLeader = false)
 {
     public string Text => IsLeader ? $"{Name} (leader)" : Name;
+
+    /// <summary>Returns a function that removes the DNS domain if all names have the same one, which keeps the columns narrow.</summary>
+    public static Func<string, string> CreateShortener(IEnumerable<string> names) =>
+        names.Select(name => name.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot ? name[dot..] : "").Distinct().ToList()
+            is [var domain] && domain.Any(char.IsLetter)
+            ? name => name.EndsWith(domain, StringComparison.Ordinal) ? name[..^domain.Length] : name
+            : name => name;
 }
 
 /// <summary>One measurement of every member.</summary>

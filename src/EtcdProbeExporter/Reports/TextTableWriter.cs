@@ -91,7 +91,7 @@ internal static class TextTableWriter
             var parenthesis = text.AsSpan(0, width).LastIndexOf(" (") + 1;
             end = parenthesis > 0 ? parenthesis : end > width / 2 ? end : width;
             yield return text[..end].TrimEnd();
-            text = text[end..];
+            text = text[end..].TrimStart();
         }
 
         yield return text;

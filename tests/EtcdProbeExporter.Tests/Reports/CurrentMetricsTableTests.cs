@@ -18,14 +18,14 @@ public sealed class CurrentMetricsTableTests
             """
 
             Member metrics over 1 min:
-                                m1 (leader)  m2          m3
-            WAL fsync p99       2.0 ms       2.0 ms      2.0 ms
-            Backend commit p99  4.0 ms       4.0 ms      4.0 ms
-            Peer RTT p99        0.80 ms      0.80 ms     0.80 ms
-            CPU used            0.02 cores   0.02 cores  0.02 cores
-            Memory              50 MB        50 MB       50 MB
-            Write rate          1.5/s        1.5/s       1.5/s
-            Elections           0            0           0
+                                m1 (leader)  m2       m3
+            WAL fsync p99       2.0 ms       2.0 ms   2.0 ms
+            Backend commit p99  4.0 ms       4.0 ms   4.0 ms
+            Peer RTT p99        0.80 ms      0.80 ms  0.80 ms
+            CPU used (cores)    0.02         0.02     0.02
+            Memory              50 MB        50 MB    50 MB
+            Write rate          1.5/s        1.5/s    1.5/s
+            Elections           0            0        0
 
             ENDPOINT
             """);
@@ -179,7 +179,15 @@ public sealed class CurrentMetricsTableTests
             .Members.Select(m => m.Name).Should().Equal("m1:2379", "m2:2379", "m3");
 
     [Theory]
-    [InlineData(3, "ip-10-100-200-3{0}.eu-central-1.compute.internal", 1)]
+    [InlineData("etcd{0}.example.com", "etcd1")]
+    [InlineData("etcd.zone{0}.example.com", "etcd.zone1.example.com")]
+    [InlineData("1{0}.0.0.1", "11.0.0.1")]
+    public void Heading_omits_a_domain_that_all_members_share(string name, string expected) =>
+        CurrentMetricsTable.Create(AllClear(Cluster().WithNames(id => name.Replace("{0}", $"{id}", StringComparison.Ordinal))))!
+            .Members[0].Name.Should().Be(expected);
+
+    [Theory]
+    [InlineData(3, "ip-10-100-200-30.eu-central-{0}.compute.internal", 1)]
     [InlineData(5, "m{0}", 1)]
     [InlineData(7, "m{0}", 2)]
     [InlineData(200, "m{0}", 2)]
