@@ -848,6 +848,8 @@ spec:
         # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
         # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
         # inhibits it.
+        # An in-flight put counts on an endpoint that is slow because of its latency alone, but not on one that is slow because probes timed out
+        # or were skipped. The offset bridges the time from the first timeout of a stall until the exporter reports the stall.
         - alert: EtcdEndpointWriteStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -876,7 +878,13 @@ spec:
                       and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get_local"} == 1
                       and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="get_local"} < 3
                       and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
-                      and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
+                      and on (job, instance, etcd_cluster, etcd_endpoint) (
+                        etcd_probe_endpoint_state{state="healthy"} == 1
+                          or etcd_probe_endpoint_state{state="slow"} == 1
+                            and on (job, instance, etcd_cluster, etcd_endpoint)
+                              max by (job, instance, etcd_cluster, etcd_endpoint) (increase(etcd_probe_failures_total{operation!="watch",reason="timeout"}[1m] offset 15s)) == 0
+                            and on (job, instance, etcd_cluster, etcd_endpoint) max by (job, instance, etcd_cluster, etcd_endpoint) (increase(etcd_probe_skipped_total{reason="in_flight"}[1m])) < 3
+                      )
                   )
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
                 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure_isolated:info{operation="put"}
@@ -1691,7 +1699,7 @@ spec:
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 unless on (job, instance, etcd_cluster, etcd_endpoint) (
                   (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
-                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state=~"healthy|slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 )
             )
               or min by (etcd_cluster) (
@@ -1732,7 +1740,7 @@ spec:
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 unless on (job, instance, etcd_cluster, etcd_endpoint) (
                   (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
-                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state=~"healthy|slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
                 )
             )
               or min by (etcd_cluster) (
@@ -2101,6 +2109,37 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
+        # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
+        # etcd_server_has_leader selects the members.
+        - alert: EtcdOpenFilesHigh
+          expr: |-
+            process_open_fds / (process_max_fds - 150) > 0.8 and etcd_server_has_leader
+          for: 1m
+          keep_firing_for: 2m
+          labels:
+            severity: warning
+            namespace: kube-system
+            node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
+          annotations:
+            summary: etcd member is running out of file descriptors.
+            description: >-
+              Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+              {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) is using
+              {{ $value | humanizePercentage }} of the file descriptors available for client connections. It stops accepting new
+              clients at about 100%. Do now: Find the client that holds the most connections to member
+              {{ or $labels.etcd_member $labels.instance }}: on node
+              {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}, ss -tn lists
+              them. Fix that client, or raise the member's open file limit.
+            runbook_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+              }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+              runbook EtcdOpenFilesHigh{{ end }}
+            dashboard_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+              etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # The series is created on the first failure, which increase() cannot detect.
         - alert: EtcdSnapshotSendFailing
           expr: |-
