@@ -17,7 +17,7 @@ internal sealed record AlertComparison(string Alert, HealthView View, IReadOnlyL
         var healthy = Claims.Where(claim => claim.IsHealthy).ToList();
         var summary = FormattableString.Invariant($"{View} said healthy {healthy.Count} of {Claims.Count} times while {Alert} was active");
         return !Disagrees ? summary : FormattableString.Invariant(
-            $"{summary}, at {healthy[0].From.TotalSeconds:0.0}-{healthy[^1].To.TotalSeconds:0.0} s: {healthy[^1].Output.TrimEnd()}");
+            $"{summary}, at {healthy[0].From.TotalSeconds:0.0}-{healthy[^1].To.TotalSeconds:0.0} s: {healthy[^1].Output}");
     }
 }
 
@@ -42,8 +42,8 @@ internal sealed class AgreementChecker(TimeSpan detectionTime)
     {
         var from = claim.From - (claim.View == HealthView.Check ? TimeSpan.Zero : detectionTime);
         var first = samples.LastOrDefault(sample => sample.At <= from);
-        var last = samples.FirstOrDefault(sample => sample.At >= claim.To + AlertOracle.Memory);
-        return first is null || last is null ? [] : first.Alerts.Where(
-            alert => samples.Where(sample => sample.At >= first.At && sample.At <= last.At).All(sample => sample.Alerts.Contains(alert)));
+        return first?.Alerts.Where(alert => samples.SkipWhile(sample => sample.At < first.At)
+            .TakeWhile(sample => sample.Alerts.Contains(alert))
+            .Any(sample => sample.At >= claim.To + AlertOracle.GetMemory(alert))) ?? [];
     }
 }

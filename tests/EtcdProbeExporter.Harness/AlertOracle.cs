@@ -9,28 +9,39 @@ namespace EtcdProbeExporter.Harness;
 /// </summary>
 internal sealed partial class AlertOracle : IAsyncDisposable
 {
-    /// <summary>How long a single event can keep a condition true. This exceeds a five-minute range after acceleration.</summary>
-    public static readonly TimeSpan Memory = (TimeSpan.FromMinutes(5) / AcceleratedRules.DefaultFactor) + TimeSpan.FromSeconds(3);
-
     /// <summary>
-    /// The budget alerts describe past hours rather than a current condition. EtcdProbeSlowWrites has its nine-minute wait in the
-    /// expression and is not pending meanwhile, so its recorded ratio stands in for it.
+    /// The budget alerts and the forecasts describe past hours or days rather than a current condition. EtcdProbeSlowWrites has its
+    /// nine-minute wait in the expression and is not pending meanwhile, so its recorded ratio stands in for it.
     /// </summary>
     private const string Query = """
-        group by (alertname) (ALERTS{alertname!~"EtcdProbeWatchdog|EtcdWrite(Error|Latency)BudgetBurn"})
-          or label_replace(group(etcd_endpoint:etcd_probe_put_slow:ratio5m > 0.5), "alertname", "EtcdProbeSlowWrites", "", "")
+        group by (alertname) (
+          ALERTS{alertname!~"EtcdProbeWatchdog|EtcdWrite(Error|Latency)BudgetBurn|EtcdDatabaseGrowing"}
+            unless ALERTS{alertname="EtcdDatabaseFillingUp",severity="warning"}
+        ) or label_replace(group(etcd_endpoint:etcd_probe_put_slow:ratio5m > 0.5), "alertname", "EtcdProbeSlowWrites", "", "")
         """;
+
+    /// <summary>The time for a change to be scraped and evaluated.</summary>
+    private static readonly TimeSpan Lag = TimeSpan.FromSeconds(3);
+
+    private static readonly string[] RuleFiles = Directory.GetFiles(Path.Combine(Repository.Root, "rules"), "*.rules.yml");
+
+    private static readonly HashSet<string> AlertsWithRanges =
+        [.. RuleFiles.SelectMany(file => AlertWithRangeRegex().Matches(File.ReadAllText(file))).Select(match => match.Groups[1].Value)];
 
     private readonly DirectoryInfo _directory;
     private readonly PrometheusProcess _prometheus;
 
     private AlertOracle(DirectoryInfo directory, PrometheusProcess prometheus) => (_directory, _prometheus) = (directory, prometheus);
 
+    /// <summary>Returns how long an alert can stay active after its cause has ended. Nearly all ranges are five minutes or less.</summary>
+    public static TimeSpan GetMemory(string alert) =>
+        Lag + (AlertsWithRanges.Contains(alert) ? TimeSpan.FromMinutes(5) / AcceleratedRules.DefaultFactor : TimeSpan.Zero);
+
     /// <summary>Starts Prometheus and waits until it evaluates the rules.</summary>
     public static async Task<AlertOracle> StartAsync(int exporterPort)
     {
         var directory = Directory.CreateTempSubdirectory("etcd-probe-oracle-");
-        foreach (var file in Directory.GetFiles(Path.Combine(Repository.Root, "rules"), "*.rules.yml"))
+        foreach (var file in RuleFiles)
         {
             var rules = Adapt(await File.ReadAllTextAsync(file));
             await File.WriteAllTextAsync(Path.Combine(directory.FullName, Path.GetFileName(file)), rules);
@@ -76,6 +87,9 @@ internal sealed partial class AlertOracle : IAsyncDisposable
     // etcd records the RTT of a healthy peer only every 30 s (server/etcdserver/api/rafthttp/probing_status.go), so that range is longer.
     private static string Adapt(string rules) => PeerRttRangeRegex().Replace(
         AcceleratedRules.DivideDurations(KeepFiringRegex().Replace(rules, ""), TimeSpan.Zero, AcceleratedRules.DefaultFactor), "[35s]");
+
+    [GeneratedRegex(@"- alert: (\w+)\n +expr: .*\n(?: {10}.*\n)*? {10}.*\[\d")]
+    private static partial Regex AlertWithRangeRegex();
 
     [GeneratedRegex(@"^ +keep_firing_for: .*\n", RegexOptions.Multiline)]
     private static partial Regex KeepFiringRegex();

@@ -47,8 +47,11 @@ internal sealed partial record HealthClaim(HealthView View, bool IsHealthy, stri
 
     /// <exception cref="FormatException">The command did not check the cluster.</exception>
     public static HealthClaim FromCheck(int exitCode, string output) => exitCode is 0 or 1
-        ? new(HealthView.Check, output.Contains(NoProblems, StringComparison.Ordinal), output)
+        ? new(HealthView.Check, output.Contains(NoProblems, StringComparison.Ordinal), WhitespaceRegex().Replace(output, " "))
         : throw new FormatException($"check exited with code {exitCode}: {output}");
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex WhitespaceRegex();
 
     [GeneratedRegex("""<h2>[^<]*<span class="badge[^>]*>([^<]+)</span>""")]
     private static partial Regex StatusLabelRegex();

@@ -14,6 +14,10 @@ public sealed class AgreementCheckerTests
         Compare(Claim(HealthView.Page, second, isHealthy: true)).Any(c => c.Disagrees).Should().Be(disagrees);
 
     [Fact]
+    public void Alert_without_a_range_has_a_shorter_memory() =>
+        AlertOracle.GetMemory("EtcdOpenFilesHigh").Should().BeLessThan(AlertOracle.GetMemory("EtcdWalFsyncSlow"));
+
+    [Fact]
     public void One_healthy_page_among_others_disagrees() =>
         Compare(Claim(HealthView.Page, 25, isHealthy: false), Claim(HealthView.Page, 30, isHealthy: true)).Single().Disagrees.Should()
             .BeTrue();
@@ -48,8 +52,10 @@ public sealed class AgreementCheckerTests
         new(view, isHealthy, "") { From = TimeSpan.FromSeconds(second), To = TimeSpan.FromSeconds(second) };
 
     /// <summary>Compares the claims with an alert that is active from 10 to 60 s.</summary>
-    private static IReadOnlyList<AlertComparison> Compare(params HealthClaim[] claims) => new AgreementChecker(TimeSpan.FromSeconds(10))
-        .Compare(
-            [.. Enumerable.Range(0, 100).Select(s => new AlertSample(TimeSpan.FromSeconds(s), s is >= 10 and <= 60 ? ["Slow"] : []))],
-            claims);
+    private static IReadOnlyList<AlertComparison> Compare(params HealthClaim[] claims)
+    {
+        var samples = Enumerable.Range(0, 100)
+            .Select(second => new AlertSample(TimeSpan.FromSeconds(second), second is >= 10 and <= 60 ? ["EtcdWalFsyncSlow"] : []));
+        return new AgreementChecker(TimeSpan.FromSeconds(10)).Compare([.. samples], claims);
+    }
 }

@@ -87,7 +87,7 @@ internal static class DegradationFaults
         return AddLoad(context, load, repair);
     }
 
-    // The writes need 2.4 Mbit/s.
+    // The writes need up to 3.2 Mbit/s.
     private static async Task<RepairAction> SaturatePeerLinkAsync(FaultContext context)
     {
         context.Target = TargetRole.Follower;
@@ -98,7 +98,7 @@ internal static class DegradationFaults
             () => context.Cluster.Network.LimitInboundPeerBandwidthAsync(member.Namespace!, "2mbit"),
             () => context.Cluster.Network.RemoveBandwidthLimitAsync(member.Namespace!),
             FaultLocation.PeerNetwork);
-        var load = new WriteLoad([context.GetOtherMember(member)], clients: 1, valueBytes: 30_000, TimeSpan.FromMilliseconds(95));
+        var load = new WriteLoad([context.GetOtherMember(member)], clients: 2, valueBytes: 30_000, TimeSpan.FromMilliseconds(150));
         return AddLoad(context, load, repair);
     }
 

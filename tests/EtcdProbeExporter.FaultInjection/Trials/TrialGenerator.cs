@@ -18,6 +18,9 @@ internal sealed class TrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<
     /// <summary>The same time at the default settings: 16 s to detect the fault, 30 s of <c>for</c>, and delivery.</summary>
     private static readonly TimeSpan AlertingDurationAtDefaults = TimeSpan.FromSeconds(55);
 
+    /// <summary>The time for a condition to set in, to be detected, and to outlast the range of its alert.</summary>
+    private static readonly TimeSpan AgreementDuration = TimeSpan.FromSeconds(35);
+
     public TrialPlan CreatePlan(int seed, int number)
     {
         var random = new Random(unchecked((seed * 1_000_003) + number));
@@ -64,7 +67,7 @@ internal sealed class TrialGenerator(IReadOnlyList<Fault> faults, IReadOnlyList<
     {
         var random = new Random(unchecked((seed * 1_000_003) + number));
         var fault = faults[number % faults.Count];
-        var duration = fault.MinAlertingDuration > AlertingDuration ? fault.MinAlertingDuration : AlertingDuration;
+        var duration = fault.MinAlertingDuration > AgreementDuration ? fault.MinAlertingDuration : AgreementDuration;
         var cluster = CreateClusterPlan([fault with { MinMembers = Math.Max(3, fault.MinMembers) }], random);
         return new TrialPlan(seed, number, cluster, [new PlannedFault(fault, (TargetRole)random.Next(3), random.Next(), duration)])
         {

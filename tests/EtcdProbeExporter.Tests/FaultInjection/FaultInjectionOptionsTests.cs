@@ -25,6 +25,9 @@ public sealed class FaultInjectionOptionsTests
     [InlineData("--minutes 3 --seed 1 --etcd / /nowhere", "--etcd: directory '/nowhere' does not exist")]
     [InlineData("--remediation --minutes 3 --seed 1", null)]
     [InlineData("--remediation", "--minutes or --trial is required")]
+    [InlineData("--agreement --seed 1", null)]
+    [InlineData("--agreement", "--seed is required")]
+    [InlineData("--agreement --seed 1 --minutes 3", "--agreement cannot be combined with --minutes, --remediation or --no-alerts")]
     [InlineData("--bogus", "unknown argument '--bogus'")]
     public void Parse_accepts_valid_arguments_and_explains_invalid_ones(string arguments, string? error) =>
         FaultInjectionOptions.Parse(arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)).Error.Should().Be(error);

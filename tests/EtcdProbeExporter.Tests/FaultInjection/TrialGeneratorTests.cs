@@ -26,6 +26,15 @@ public sealed class TrialGeneratorTests
     }
 
     [Fact]
+    public void Agreement_plans_cover_every_fault_once()
+    {
+        var plans = FaultCatalog.All.Select((_, number) => Generator.CreateAgreementPlan(7, number)).ToList();
+
+        plans.Select(p => p.Faults.Single().Fault).Should().Equal(FaultCatalog.All);
+        plans.Concat(Plans.Where(p => p.HasAlerting)).Should().OnlyContain(p => p.ChecksAgreement);
+    }
+
+    [Fact]
     public void Every_plan_meets_the_requirements_of_its_faults() => Plans.Should().OnlyContain(p =>
         p.Faults.All(f => p.Cluster.MemberCount >= f.Fault.MinMembers
             && (f.Fault.SecurityModes.Count == 0 || f.Fault.SecurityModes.Contains(p.Cluster.Security))
