@@ -52,10 +52,15 @@ internal static class MemberMetricsFindings
 
         // The window still shows a stall that has ended, but there is nothing left to do about it.
         var ongoing = slow.FindAll(m => operation.Threshold.IsSustained(operation.Recent(m.Metrics)));
-        if (ongoing is not [var worst, ..])
+        if (ongoing.Count == 0)
         {
             return [Finding.CreatePendingNote(operation.Cause.Alert, null, $"{operation.Name} was recently slow: {values} {limit}")];
         }
+
+        // Among members that are about equally slow, the step names the leader, so that it does not change with every sample.
+        var highest = operation.InWindow(ongoing[0].Metrics)!;
+        var worst = members.Where(m => ongoing.Contains(m) && 2 * operation.InWindow(m.Metrics)!.P99 >= highest.P99)
+            .MaxBy(m => m.Endpoint.Label == state.View.Leader?.Endpoint)!;
 
         // A process that waits for CPU also reports slow disk operations.
         var cause = MemberThresholds.WaitsForCpu(worst.Metrics, members.Select(m => m.Metrics)) ? LatentCauses.SlowWrites : operation.Cause;
@@ -64,7 +69,7 @@ internal static class MemberMetricsFindings
         [
             Finding.Create(cause, worst.Endpoint.Label, $"{operation.Name} is slow{scope}: {values} {limit}") with
             {
-                Level = operation.Threshold.Evaluate(operation.InWindow(worst.Metrics))!.Value,
+                Level = operation.Threshold.Evaluate(highest)!.Value,
                 DegradedEndpoints = [.. ongoing.Select(m => m.Endpoint.Label)],
             },
         ];

@@ -96,7 +96,7 @@ internal sealed partial class ClusterMonitor
             await RecheckAsync(cancellationToken);
         }
 
-        // A stall needs two samples. If the first shows another kind of stall, it takes a third.
+        // A stall needs two samples, and two more if the member loses its leader in between.
         for (var round = 0; round < MaxRechecks && _sampler.GetDueEvidence(Latest) is { Count: > 0 } due; round++)
         {
             await SampleAsync(due, cancellationToken);

@@ -120,7 +120,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         var history = cluster.MemberMetrics.Get(endpoint.Address.Label);
         var target = _targets.GetValueOrDefault(endpoint.Address.Label);
         var context = target?.Context ?? SamplingContext.None;
-        var (summary, error) = endpoint.Kind == EndpointKind.Member ? GetSummary(endpoint, history, target?.IsDown == true, now) : default;
+        var (summary, error) = endpoint.IsSingleMember ? GetSummary(endpoint, history, target?.IsDown == true, now) : default;
         return endpoint with
         {
             Metrics = summary,

@@ -36,7 +36,7 @@ internal static class SamplingPolicy
     /// <summary>Returns whether the endpoint is a single member that may serve its metrics.</summary>
     /// <param name="hasListener">Whether the member serves its metrics on a port other than the client port.</param>
     public static bool CanSample(EndpointHealth endpoint, bool hasListener) =>
-        endpoint.Probes.Kind == EndpointKind.Member && (hasListener || !endpoint.Traits.HasNoResponse);
+        endpoint.Probes.IsSingleMember && (hasListener || !endpoint.Traits.HasNoResponse);
 
     /// <summary>Returns the interval of the samples that provide the figures. The second one comes soon, to open the window.</summary>
     public static TimeSpan GetRoutineInterval(MemberMetricsHistory history, bool isDegraded, TimeSpan probeInterval) =>

@@ -108,13 +108,16 @@ internal sealed class EndpointProber : IDisposable
         await peerCertificateTask;
     }
 
-    /// <summary>Repeats a one-off probe round. The reads go first, so that they do not wait for the commit of this round's put.</summary>
+    /// <summary>Repeats a one-off probe round, with all operations at once.</summary>
     public async Task RepeatCheckAsync(CancellationToken cancellationToken)
     {
-        foreach (var group in _probes.GroupBy(o => o.State.Operation == ProbeOperation.Put).OrderBy(group => group.Key))
+        // Without the member's metrics, only a read that no commit delays can show the network latency. See NetworkBaseline.
+        if (Endpoint.Cluster.MemberMetrics.Get(Endpoint.Address.Label).Summary is null)
         {
-            await Task.WhenAll(group.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+            await _probes.First(o => o.State == _getState).ProbeNowAsync(0, cancellationToken);
         }
+
+        await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
     }
 
     /// <summary>

@@ -133,6 +133,11 @@ internal sealed record EndpointSnapshot
     /// <summary>Whether the result of a scheduled operation has expired. The watch has no result while cluster puts fail.</summary>
     public bool HasOverdueProbe => Operations.Any(o => o.IsOverdue && o.Operation != ProbeOperation.Watch);
 
+    /// <summary>
+    /// Whether the endpoint's metrics describe one member. The kind of a member that responds only to MemberList is not known yet.
+    /// </summary>
+    public bool IsSingleMember => Kind == EndpointKind.Member || (Kind is null && Members is { Count: > 0 });
+
     public SlowPutHistory SlowPuts => FindOperation(ProbeOperation.Put)?.SlowPuts ?? default;
 
     public OperationSnapshot? FindOperation(ProbeOperation operation)

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
@@ -8,6 +9,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     private const int RecoveryTicks = 3;
+    private const int MuchSlower = 4;
 
     private static readonly TimeSpan MaxInFlightWhileRecovering = TimeSpan.FromMilliseconds(500);
 
@@ -74,10 +76,14 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Vague,
     };
 
-    /// <summary>Whether the member's metrics recently showed a slow fsync or commit that a lack of CPU does not explain.</summary>
+    /// <summary>
+    /// Whether the member's metrics recently showed a slow fsync or commit. A lack of CPU must not explain it, and no other member's disk
+    /// may be much slower, because that disk comes first.
+    /// </summary>
     public static bool HasSlowDisk(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint.Probes.Metrics is { HasSlowDiskOperations: true } metrics
-        && !MemberThresholds.WaitsForCpu(metrics, cluster.Endpoints.Select(e => e.Probes.Metrics));
+        && !MemberThresholds.WaitsForCpu(metrics, cluster.Endpoints.Select(e => e.Probes.Metrics))
+        && !cluster.Endpoints.Any(other => GetDiskLatency(other.Probes.Metrics) > MuchSlower * GetDiskLatency(metrics));
 
     /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>
     public static bool IsSlowDespiteFastDisks(EndpointHealth endpoint, ClusterState cluster) =>
@@ -90,6 +96,9 @@ internal static partial class EndpointCauses
     private static bool IsClientNetworkSlow(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint.Probes.IsNetworkSlow
             ?? (HasMissedTicks(endpoint, ProbeOperation.GetLocal) && HasMissedTicks(endpoint, ProbeOperation.Status));
+
+    private static TimeSpan? GetDiskLatency(MemberMetricsSummary? metrics) =>
+        new[] { metrics?.RecentWalFsync?.P99, metrics?.RecentBackendCommit?.P99 / 2 }.Max(); // A commit has two fsyncs.
 
     private static bool HasMissedTicks(EndpointHealth endpoint, ProbeOperation operation) =>
         endpoint.Probes.FindOperation(operation)?.RecentTicks.Any(tick => tick.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped)
