@@ -46,7 +46,7 @@ internal static class CurrentMetricsTable
             .. PeerRoundTripRows.Create(columns, diagnosis),
             .. diagnosis.IsAllClear ? [] : GetPeerLoadRows(columns),
             MemberMetricsRows.Cpu(metrics.Select(m => m?.CpuCores)),
-            .. diagnosis.IsAllClear ? [] : GetCpuWaitRows(metrics),
+            .. diagnosis.IsAllClear ? [] : MemberMetricsRows.CpuWait(metrics),
             MemberMetricsRows.Memory(metrics.Select(m => m?.ResidentMemoryBytes)),
             MemberMetricsRows.WriteRate(metrics.Select(m => m?.WritesPerSecond)),
             MemberMetricsRows.Elections(metrics.Select(m => m?.LeaderChanges)),
@@ -78,12 +78,6 @@ internal static class CurrentMetricsTable
         }
     }
 
-    private static MemberMetricsRow[] GetCpuWaitRows(List<MemberMetricsSummary?> metrics) =>
-    [
-        MemberMetricsRows.GcPause(metrics.ConvertAll(m => m?.MeanGcPause)),
-        MemberMetricsRows.ResponseTime(metrics.ConvertAll(m => m?.ResponseTime)),
-    ];
-
     private static TableCell CreateDiskCell(
         MemberColumn column, Func<MemberMetricsSummary, LatencyHistogram?> select, LatencyThreshold threshold)
     {
@@ -99,9 +93,7 @@ internal static class CurrentMetricsTable
     private static MemberMetricsRow CreateQuotaRow(List<MemberColumn> columns) => new(
         "Quota used",
         [
-            .. columns.Select(c => (
-                    Size: c.Endpoint.Probes.Status?.DbSize ?? c.Metrics?.DbSizeBytes,
-                    Quota: c.Endpoint.Probes.Status?.DbSizeQuota ?? c.Metrics?.QuotaBytes))
+            .. columns.Select(c => (c.Endpoint.Probes.Status?.DbSize ?? c.Metrics?.DbSizeBytes, DatabaseQuota.Find(c.Endpoint.Probes)))
                 .Select(db => db is ({ } size, > 0 and { } quota)
                     ? new TableCell(
                         $"{Math.Floor(100.0 * size / quota)}% of {DisplayFormat.FormatBytes(quota)}",

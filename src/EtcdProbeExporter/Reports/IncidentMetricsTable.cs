@@ -23,16 +23,21 @@ internal static class IncidentMetricsTable
         var names = members.Select(m => m.Member.Length > 0 && members.Count(o => o.Member == m.Member) == 1 ? m.Member : m.Endpoint)
             .Select(name => UntrustedText.Sanitize(name)).ToList();
         var shorten = MemberHeading.CreateShortener(names);
-        var openFiles = MemberMetricsRows.OpenFiles(
-            members.Select(m => new MemberMetricsSummary { OpenFiles = m.OpenFiles, MaxOpenFiles = m.MaxOpenFiles }));
+        var summaries = members.Select(m => new MemberMetricsSummary
+        {
+            MeanGcPause = ToTimeSpan(m.GcPauseSeconds),
+            ResponseTime = ToTimeSpan(m.ResponseTimeSeconds),
+            OpenFiles = m.OpenFiles,
+            MaxOpenFiles = m.MaxOpenFiles,
+        }).ToList();
+        var openFiles = MemberMetricsRows.OpenFiles(summaries);
         MemberMetricsRow[] rows =
         [
             MemberMetricsRows.WalFsync(members.Select(m => CreateCell(m.WalFsyncP99Seconds, MemberThresholds.WalFsync))),
             MemberMetricsRows.BackendCommit(members.Select(m => CreateCell(m.BackendCommitP99Seconds, MemberThresholds.BackendCommit))),
             MemberMetricsRows.PeerRoundTrip(members.Select(m => CreatePeerCell(m, shorten))),
             MemberMetricsRows.Cpu(members.Select(m => m.CpuCores)),
-            MemberMetricsRows.GcPause([.. members.Select(m => ToTimeSpan(m.GcPauseSeconds))]),
-            MemberMetricsRows.ResponseTime([.. members.Select(m => ToTimeSpan(m.ResponseTimeSeconds))]),
+            .. MemberMetricsRows.CpuWait(summaries),
             MemberMetricsRows.Memory(members.Select(m => m.ResidentMemoryBytes)),
             MemberMetricsRows.WriteRate(members.Select(m => m.WritesPerSecond)),
             MemberMetricsRows.Elections(members.Select(m => m.LeaderChanges)),

@@ -7,13 +7,8 @@ namespace EtcdProbeExporter.Reports;
 /// <summary>Defines the label, format and legend of the rows that the current and the incident tables have in common.</summary>
 internal static class MemberMetricsRows
 {
-    private const int CpuWaitFactor = 10;
-
-    private static readonly TimeSpan MinSlowGcPause = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan MinSlowResponseTime = TimeSpan.FromMilliseconds(200);
-
-    private static readonly string CpuWaitLegend =
-        $"GC pause and /metrics response need no disk or peer. A member at {CpuWaitFactor} times the best is likely waiting for CPU. "
+    private const string CpuWaitLegend =
+        "GC pause and /metrics response need no disk or peer. A member far above the others is likely waiting for CPU. "
         + "That also raises its disk latency and RTT, but not its CPU used.";
 
     public static MemberMetricsRow WalFsync(IEnumerable<TableCell> cells) =>
@@ -36,12 +31,25 @@ internal static class MemberMetricsRows
 
     public static MemberMetricsRow Elections(IEnumerable<long?> changes) => Create("Elections", changes, value => $"{value}");
 
-    /// <summary>A single member has nothing to be compared with, but a pause this long is abnormal on any machine.</summary>
-    public static MemberMetricsRow GcPause(IReadOnlyList<TimeSpan?> pauses) =>
-        CreateCpuWaitRow("GC pause", pauses, MinSlowGcPause, pauses.Count(p => p is not null) == 1 ? TimeSpan.Zero : pauses.Min());
+    public static MemberMetricsRow[] CpuWait(IReadOnlyList<MemberMetricsSummary?> members)
+    {
+        return
+        [
+            CreateRow("GC pause", m => m.MeanGcPause, MemberThresholds.HasLongGcPauses),
+            CreateRow("/metrics response", m => m.ResponseTime, MemberThresholds.RespondsSlowly),
+        ];
 
-    public static MemberMetricsRow ResponseTime(IReadOnlyList<TimeSpan?> times) =>
-        CreateCpuWaitRow("/metrics response", times, MinSlowResponseTime, times.Min());
+        MemberMetricsRow CreateRow(
+            string label,
+            Func<MemberMetricsSummary, TimeSpan?> getValue,
+            Func<MemberMetricsSummary, IEnumerable<MemberMetricsSummary?>, bool> standsOut) => new(
+            label,
+            [
+                .. members.Select(m => m is null ? MemberMetricsRow.Unknown
+                    : CreateLatencyCell(getValue(m), standsOut(m, members) ? Severity.Warning : null)),
+            ],
+            CpuWaitLegend);
+    }
 
     public static MemberMetricsRow OpenFiles(IEnumerable<MemberMetricsSummary?> members) => new(
         "Open files",
@@ -59,11 +67,6 @@ internal static class MemberMetricsRows
 
     public static TableCell CreateLatencyCell(TimeSpan? latency, Severity? level) =>
         latency is { } value ? new(DisplayFormat.FormatLatency(value), level) : MemberMetricsRow.Unknown;
-
-    private static MemberMetricsRow CreateCpuWaitRow(string label, IEnumerable<TimeSpan?> values, TimeSpan floor, TimeSpan? best) => new(
-        label,
-        [.. values.Select(v => CreateLatencyCell(v, v > floor && v >= best * CpuWaitFactor ? Severity.Warning : null))],
-        CpuWaitLegend);
 
     private static string FormatThreshold(LatencyThreshold threshold) =>
         $"warning from {DisplayFormat.FormatLatency(threshold.Warning)}" + (threshold.Critical == TimeSpan.MaxValue ? ""
