@@ -62,8 +62,7 @@ internal static class MemberMetricsFindings
         var worst = members.Where(m => ongoing.Contains(m) && 2 * operation.InWindow(m.Metrics)!.P99 >= highest.P99)
             .MaxBy(m => m.Endpoint.Label == state.View.Leader?.Endpoint)!;
 
-        // A process that waits for CPU also reports slow disk operations.
-        var cause = MemberThresholds.WaitsForCpu(worst.Metrics, members.Select(m => m.Metrics)) ? LatentCauses.SlowWrites : operation.Cause;
+        var cause = SelectCause(operation.Cause, worst, members);
         var scope = slow.Count > 1 && slow.Count == state.View.MemberList?.Count ? " on all members" : "";
         return
         [
@@ -96,12 +95,13 @@ internal static class MemberMetricsFindings
         var text = $"the peer round-trip time is high: {values} {limit}";
 
         // The suspect is the member that the most slow links have in common.
-        var suspect = members.MaxBy(m => links.Count(link => link.From == m || link.To == m.Endpoint.LastMemberId))!.Endpoint;
+        var suspect = members.MaxBy(m => links.Count(link => link.From == m || link.To == m.Endpoint.LastMemberId))!;
+        var (cause, label) = (SelectCause(LatentCauses.HighPeerRoundTrip, suspect, members), suspect.Endpoint.Label);
 
         // etcd smooths the value, so it stays high for minutes after a member was paused. It needs action only while writes are slow.
-        return suspect is { IsHealthy: true, Probes.SlowPuts.IsStillDelayed: false }
+        return suspect.Endpoint is { IsHealthy: true, Probes.SlowPuts.IsStillDelayed: false }
             ? [Finding.CreatePendingNote(AlertCatalog.PeerNetworkSlow, null, text)]
-            : [Finding.Create(LatentCauses.HighPeerRoundTrip, suspect.Label, text) with { DegradedEndpoints = [suspect.Label] }];
+            : [Finding.Create(cause, label, text) with { DegradedEndpoints = [label] }];
 
         static (ulong, ulong) Order(ulong first, ulong second) => (Math.Min(first, second), Math.Max(first, second));
     }
@@ -145,6 +145,10 @@ internal static class MemberMetricsFindings
 
         Finding CreateNote(Alert alert, string predicate) => Finding.CreatePendingNote(alert, label, $"{FormatEndpoint()} {predicate}");
     }
+
+    /// <summary>A process that waits for CPU also reports a slow disk and distant peers, so neither is then the known cause.</summary>
+    private static Cause SelectCause(Cause cause, Member suspect, List<Member> members) =>
+        MemberThresholds.WaitsForCpu(suspect.Metrics, members.Select(m => m.Metrics)) ? LatentCauses.SlowWrites : cause;
 
     private static string GetName(Member member, ClusterState state) =>
         DisplayFormat.GetUniqueMemberName(member.Endpoint.Probes, state.View) is { Length: > 0 } name ? name : member.Endpoint.Label;

@@ -21,7 +21,7 @@ internal static class MemberThresholds
     /// <summary>etcd keeps this many files for itself. Clients get the rest (server/embed/etcd.go, reservedInternalFDNum).</summary>
     public const int ReservedFiles = 150;
 
-    private const int OutlierFactor = 10;
+    private const int OutlierFactor = 4;
 
     /// <summary>A pause normally takes about a millisecond.</summary>
     private static readonly TimeSpan LongGcPause = TimeSpan.FromMilliseconds(20);
@@ -47,23 +47,17 @@ internal static class MemberThresholds
 
     /// <summary>
     /// Returns whether the member's process waits for CPU. Garbage collection and the metrics response need nothing else, so one of them is
-    /// then far slower than on the best member. CPU usage does not show it. No alert has this threshold.
+    /// then slow. CPU usage does not show it. No alert has this threshold.
     /// </summary>
     /// <param name="cluster">The measurements of all members, which may include this one.</param>
     public static bool WaitsForCpu(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        HasLongGcPauses(member, cluster) || RespondsSlowly(member, cluster);
+        HasLongGcPauses(member) || RespondsSlowly(member, cluster);
 
-    public static bool HasLongGcPauses(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        member.MeanGcPause >= LongGcPause && StandsOut(member, cluster, static m => m.MeanGcPause);
+    public static bool HasLongGcPauses(MemberMetricsSummary member) => member.MeanGcPause >= LongGcPause;
 
+    /// <summary>The response time includes the network path from the exporter, so another member must be much faster.</summary>
     public static bool RespondsSlowly(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        member.ResponseTime >= SlowResponse && StandsOut(member, cluster, static m => m.ResponseTime);
-
-    // Other members may have no value, because an idle process rarely collects garbage.
-    private static bool StandsOut(
-        MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster, Func<MemberMetricsSummary, TimeSpan?> getValue) =>
-        !(cluster.OfType<MemberMetricsSummary>().Where(other => !ReferenceEquals(other, member)).Min(getValue) * OutlierFactor
-            > getValue(member));
+        member.ResponseTime >= SlowResponse && member.ResponseTime >= OutlierFactor * cluster.Min(other => other?.ResponseTime);
 
     private static TimeSpan GetDuration(string setting) => TimeSpan.FromSeconds(RuleValues.Default.GetNumber(setting));
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd;
 
@@ -38,14 +39,8 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
                 return null;
             }
 
-            var (index, cumulative) = (0, Buckets[0]);
-            while (cumulative < 0.99 * count)
-            {
-                cumulative += Buckets[++index];
-            }
-
             // The observations in the other buckets add up to no more than their upper bounds.
-            var remainder = Sum;
+            var (index, remainder) = (FindBucket(0.99), Sum);
             for (var i = 0; i < Buckets.Length; i++)
             {
                 remainder -= i == index || Buckets[i] == 0 ? 0 : Buckets[i] * GetUpperBound(i);
@@ -55,6 +50,9 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
             return ToTimeSpan(Math.Clamp(estimate, index == 0 ? 0 : GetUpperBound(index - 1), GetUpperBound(index)));
         }
     }
+
+    /// <summary>The latency without the slow observations: the mean, but at most the upper bound of the first quartile's bucket.</summary>
+    public TimeSpan? Usual => Mean?.AtMost(ToTimeSpan(GetUpperBound(FindBucket(0.25))));
 
     /// <summary>Returns the number of observations in the bucket that contains the latency and in all higher buckets.</summary>
     public long CountFromBucketOf(TimeSpan latency) => Buckets.Where((_, i) => GetUpperBound(i) > latency.TotalSeconds).Sum();
@@ -67,6 +65,17 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     }
 
     public double GetUpperBound(int index) => index == Buckets.Length - 1 ? double.PositiveInfinity : FirstBound * (1 << index);
+
+    private int FindBucket(double quantile)
+    {
+        var (index, cumulative, rank) = (0, Buckets[0], quantile * Count);
+        while (cumulative < rank)
+        {
+            cumulative += Buckets[++index];
+        }
+
+        return index;
+    }
 
     private static TimeSpan ToTimeSpan(double seconds) => TimeSpan.FromSeconds(Math.Clamp(seconds, 0, MaxSeconds));
 }

@@ -19,7 +19,8 @@ internal static class MemberMetricsSummarizer
         {
             SampledAt = last.RequestedAt,
             Window = last.RequestedAt - first.RequestedAt,
-            ResponseTime = samples.Select(sample => sample.ResponseTime).Order().ElementAt((samples.Length - 1) / 2),
+            ResponseTime = samples.TakeLast(3).Select(sample => sample.ResponseTime).Order().ElementAt(samples.Length < 3 ? 0 : 1),
+            UsualPeerRoundTrip = last.PeerRoundTrips.Max(peer => peer.Latency.Usual),
             PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
             ResidentMemoryBytes = last.ResidentMemoryBytes,
             OpenFiles = last.OpenFiles,

@@ -31,6 +31,9 @@ internal sealed record MemberMetricsSummary
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
 
+    /// <summary>The usual round-trip time to the most distant peer since the process started. A recent fault barely changes it.</summary>
+    public TimeSpan? UsualPeerRoundTrip { get; init; }
+
     public double? PeerReceivedBytesPerSecond { get; init; }
 
     /// <summary>The CPU seconds used per second.</summary>
@@ -41,7 +44,7 @@ internal sealed record MemberMetricsSummary
     /// </summary>
     public TimeSpan? MeanGcPause { get; init; }
 
-    /// <summary>The median time until the member responded to a metrics request, which needs neither its disk nor its peers.</summary>
+    /// <summary>The median response time of the last three metrics requests, which need neither the disk nor the peers.</summary>
     public TimeSpan? ResponseTime { get; init; }
 
     public long? ResidentMemoryBytes { get; init; }

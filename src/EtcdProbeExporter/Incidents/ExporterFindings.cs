@@ -23,7 +23,7 @@ internal sealed class ExporterFindings(Journal? journal = null, DiskProbe? disk 
 
     /// <summary>Returns a finding for a failed reload, or null. It is only a note, because etcd is unaffected.</summary>
     private Finding? GetReloadFinding() => _reloadErrors is { Count: > 0 } errors
-        ? Finding.CreateNote(
+        ? Finding.CreatePendingNote(
             AlertCatalog.ConfigRefused,
             null,
             $"config reload failed, so the previous configuration remains in effect: {errors[0]}"

@@ -43,8 +43,8 @@ internal static class ClusterMetrics
             ProbeCounters.Durations)
         .Histogram(
             "etcd_probe_cluster_put_excess_seconds",
-            "Latency of successful cluster puts in excess of the network baseline. The baseline is the fastest of the last 60 "
-                + "linearizable reads through the endpoint that served the put. Absent if writes are disabled.",
+            "Latency of successful cluster puts in excess of the network baseline. The baseline is that of "
+                + "etcd_probe_put_excess_seconds for the endpoint that served the put. Absent if writes are disabled.",
             EndpointMetrics.ExcessBounds,
             [],
             ProbeCounters.PutExcesses);

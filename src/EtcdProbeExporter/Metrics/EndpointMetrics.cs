@@ -53,8 +53,9 @@ internal static class EndpointMetrics
         .Histogram(
             "etcd_probe_put_excess_seconds",
             "Latency of successful puts through the endpoint in excess of the network baseline. The baseline is the fastest of the "
-                + "last 60 linearizable reads through the endpoint, which take the same network path but do not wait for a disk. Absent "
-                + "if writes are disabled.",
+                + "last 60 linearizable reads through the endpoint, which take the same network path. While a member's metrics show "
+                + "that reads wait for its disk or CPU, the baseline is at most the client RTT plus twice the usual peer RTT. Absent if "
+                + "writes are disabled.",
             ExcessBounds,
             [],
             ProbeCounters.PutExcesses)

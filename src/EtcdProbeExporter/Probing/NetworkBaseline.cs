@@ -33,7 +33,7 @@ internal static class NetworkBaseline
             return fastestRead;
         }
 
-        var peer = summaries.SelectMany(member => member.PeerRoundTrips).Max(roundTrip => roundTrip.Latency.P99) ?? TimeSpan.Zero;
+        var peer = summaries.Max(member => member.UsualPeerRoundTrip) ?? TimeSpan.Zero;
         return fastestRead.AtMost(client + (2 * peer));
     }
 

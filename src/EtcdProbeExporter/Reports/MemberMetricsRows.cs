@@ -35,7 +35,7 @@ internal static class MemberMetricsRows
     {
         return
         [
-            CreateRow("GC pause", m => m.MeanGcPause, MemberThresholds.HasLongGcPauses),
+            CreateRow("GC pause", m => m.MeanGcPause, (m, _) => MemberThresholds.HasLongGcPauses(m)),
             CreateRow("/metrics response", m => m.ResponseTime, MemberThresholds.RespondsSlowly),
         ];
 

@@ -48,6 +48,4 @@ internal static class CheckerTestData
         LeaderEndpoint = FirstEndpoint,
         Writable = 1,
     };
-
-    public static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 }

@@ -49,6 +49,4 @@ public sealed class CounterCheckerTests
             etcd_probe_duration_seconds_count{etcd_endpoint="a:1",operation="put"} {{succeeded}}
 
             """;
-
-    private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 }

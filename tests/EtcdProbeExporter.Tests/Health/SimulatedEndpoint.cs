@@ -105,8 +105,6 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         Storage = _storage,
     };
 
-    public static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
-
     /// <summary>Returns the latency in seconds of a request that is sent at the given time.</summary>
     private double GetLatency(ProbeOperation operation, double at)
     {

@@ -272,6 +272,4 @@ public sealed class StallEvidenceTests
         : throw new ArgumentException(text);
 
     private static double ParseNumber(string text) => double.Parse(text, System.Globalization.CultureInfo.InvariantCulture);
-
-    private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 }
