@@ -48,7 +48,10 @@ internal static class MemberMetricsRows
                 .. members.Select(m => m is null ? MemberMetricsRow.Unknown
                     : CreateLatencyCell(getValue(m), standsOut(m, members) ? Severity.Warning : null)),
             ],
-            CpuWaitLegend);
+            CpuWaitLegend)
+            {
+                ExplainsOtherRows = true,
+            };
     }
 
     public static MemberMetricsRow OpenFiles(IEnumerable<MemberMetricsSummary?> members) => new(

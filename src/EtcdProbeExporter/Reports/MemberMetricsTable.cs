@@ -16,7 +16,8 @@ internal sealed record MemberMetricsTable(
         string title, IEnumerable<MemberHeading> members, IEnumerable<MemberMetricsRow> rows, IEnumerable<string> notes)
     {
         var shown = rows.Where(row => row.HasValue).ToList();
-        var legend = shown.Where(row => row.IsHighlighted).Select(row => $"{GetMarker(Severity.Warning)} {row.Legend}").Distinct();
+        var legend = shown.Where(row => row.IsHighlighted).OrderByDescending(row => row.ExplainsOtherRows)
+            .Select(row => $"{GetMarker(Severity.Warning)} {row.Legend}").Distinct();
         return new(title, [.. members], shown, [.. legend, .. notes]);
     }
 
@@ -44,6 +45,9 @@ internal sealed record MemberHeading(string Name, bool IsLeader = false)
 internal sealed record MemberMetricsRow(string Label, IReadOnlyList<TableCell> Cells, string Legend = "")
 {
     public static readonly TableCell Unknown = new("-");
+
+    /// <summary>Whether a high value in this row also raises those in other rows, so that its legend must be read first.</summary>
+    public bool ExplainsOtherRows { get; init; }
 
     public bool HasValue => Cells.Any(cell => cell != Unknown && cell.Text.Length > 0);
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
@@ -13,7 +14,22 @@ internal static class MissingMetricsNotes
     private const string Fix = "set metrics_url in the configuration file to the address in etcd's --listen-metrics-urls, "
         + "such as http://{host}:2381/metrics.";
 
-    public static IEnumerable<string> Create(IEnumerable<MemberColumn> columns)
+    public static IEnumerable<string> Create(IReadOnlyList<MemberColumn> columns)
+    {
+        var hasWindow = columns.Any(c => c.Metrics?.Window > TimeSpan.Zero);
+        return
+        [
+            .. DescribeErrors(columns),
+            .. Describe("No current sample from {0}.", c => c.Endpoint.Probes is { Metrics: null, MetricsError: null }),
+            .. Describe("Only one sample from {0}. Rates and latencies need two.", c => hasWindow && c.Metrics?.Window == TimeSpan.Zero),
+        ];
+
+        string[] Describe(string format, Func<MemberColumn, bool> applies) =>
+            columns.Where(applies).Select(c => c.Heading.Name).ToList() is { Count: > 0 } names
+                ? [string.Format(CultureInfo.InvariantCulture, format, FormatNames(names))] : [];
+    }
+
+    private static IEnumerable<string> DescribeErrors(IEnumerable<MemberColumn> columns)
     {
         var groups = columns.Where(c => c.Metrics is null && c.Endpoint.Probes.MetricsError is not null)
             .GroupBy(c => Explain(c, c.Endpoint.Probes.MetricsError!), c => c.Heading.Name).ToList();

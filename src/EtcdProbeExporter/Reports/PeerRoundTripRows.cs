@@ -23,7 +23,7 @@ internal static class PeerRoundTripRows
         (metrics?.PeerRoundTrips ?? []).Where(peer => view.MemberList?.Any(m => m.Id == peer.PeerId) != false);
 
     /// <summary>Returns the slowest link. A value from the window is preferred, because a value since the start may be long past.</summary>
-    public static PeerRoundTrip? FindSlowest(IEnumerable<PeerRoundTrip> peers) => peers.MaxBy(p => (!p.IsSinceStart, p.Latency.P99));
+    private static PeerRoundTrip? FindSlowest(IEnumerable<PeerRoundTrip> peers) => peers.MaxBy(p => (!p.IsSinceStart, p.Latency.P99));
 
     public static IReadOnlyList<MemberMetricsRow> Create(IReadOnlyList<MemberColumn> columns, Diagnosis diagnosis)
     {
@@ -32,7 +32,7 @@ internal static class PeerRoundTripRows
         var allLinks = links.SelectMany(peers => peers).ToList();
         if (!Differ(allLinks, diagnosis.IsAllClear))
         {
-            return [MemberMetricsRows.PeerRoundTrip(links.Select(peers => CreateCell(FindSlowest(peers))))];
+            return [MemberMetricsRows.PeerRoundTrip(links.Select(peers => CreateCell(FindSlowest(peers), diagnosis)))];
         }
 
         var columnIds = columns.Select(c => c.Id).ToList();
@@ -46,7 +46,8 @@ internal static class PeerRoundTripRows
         MemberMetricsRow CreatePeerRow(ulong id)
         {
             var name = columns.FirstOrDefault(c => c.Id == id)?.Heading.Name ?? MemberNames.Format(id, view.MemberList);
-            var cells = columns.Zip(links, (c, peers) => c.Id == id ? new TableCell("") : CreateCell(peers.Find(p => p.PeerId == id)));
+            var cells = columns.Zip(links, (c, peers) =>
+                c.Id == id ? new TableCell("") : CreateCell(peers.Find(p => p.PeerId == id), diagnosis));
             return MemberMetricsRows.PeerRoundTrip(cells) with { Label = $"RTT to {name}" };
         }
     }
@@ -59,6 +60,9 @@ internal static class PeerRoundTripRows
             || (!isAllClear && slowest >= fastest * DifferenceFactor && slowest - fastest >= MinDifference);
     }
 
-    private static TableCell CreateCell(PeerRoundTrip? link) => link?.Latency.P99 is not { } p99 ? MemberMetricsRow.Unknown
-        : new(DisplayFormat.FormatLatency(p99) + (link.IsSinceStart ? SinceStartMarker : ""), MemberThresholds.EvaluatePeerRoundTrip(link));
+    /// <summary>A value since the start is highlighted only during a problem. A short check often has no other evidence.</summary>
+    private static TableCell CreateCell(PeerRoundTrip? link, Diagnosis diagnosis) =>
+        link?.Latency.P99 is not { } p99 ? MemberMetricsRow.Unknown : new(
+            DisplayFormat.FormatLatency(p99) + (link.IsSinceStart ? SinceStartMarker : ""),
+            diagnosis.IsAllClear ? MemberThresholds.EvaluatePeerRoundTrip(link) : MemberThresholds.PeerRoundTrip.Evaluate(link.Latency));
 }

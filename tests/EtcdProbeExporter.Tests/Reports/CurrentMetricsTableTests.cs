@@ -79,12 +79,13 @@ public sealed class CurrentMetricsTableTests
             .Should().Contain("Peer RTT p99: 0.80 ms | 0.80 ms | 0.80 ms");
 
     [Fact]
-    public void Round_trip_since_start_is_marked_and_not_highlighted()
+    public void Round_trip_since_start_is_marked_and_highlighted_only_during_a_problem()
     {
         var diagnosis = AllClear(Cluster((n, m) => m with { PeerRoundTrips = [Link((n % 3) + 1, 0.4) with { IsSinceStart = true }] }));
 
         GetRows(diagnosis).Should().Contain("Peer RTT p99: 400 ms* | 400 ms* | 400 ms*");
         GetNotes(diagnosis).Should().Equal(PeerRoundTripRows.SinceStartNote);
+        GetRows(WithNotice(diagnosis.State)).Should().Contain("Peer RTT p99: 400 ms* ! | 400 ms* ! | 400 ms* !");
     }
 
     [Theory]
@@ -98,6 +99,16 @@ public sealed class CurrentMetricsTableTests
         GetRows(diagnosis).Should().Contain([pauseRow, responseRow]);
         GetNotes(diagnosis).Count(note => note.Contains("waiting for CPU", StringComparison.Ordinal)).Should().Be(pause > 20 ? 1 : 0);
     }
+
+    [Fact]
+    public void Waiting_for_CPU_is_explained_before_the_disk_latency_that_it_raises() =>
+        GetNotes(WithNotice(Cluster((n, m) => n > 1 ? m : m with { MeanGcPause = TimeSpan.FromSeconds(1), BackendCommit = Disk(0.1) })))
+            .Should().HaveCount(2).And.Subject.First().Should().StartWith("! GC pause");
+
+    [Fact]
+    public void Members_without_two_samples_are_named() =>
+        GetNotes(AllClear(Cluster((n, m) => n switch { 1 => null, 2 => new MemberMetricsSummary(), _ => m })))
+            .Should().Equal("No current sample from m1.", "Only one sample from m2. Rates and latencies need two.");
 
     [Fact]
     public void Equally_distant_members_are_not_reported_as_waiting_for_CPU() =>
