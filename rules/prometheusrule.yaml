@@ -1813,8 +1813,8 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
-              least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the
-              disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+              least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the disk
+              of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
               member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
@@ -1848,9 +1848,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
-              least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on
-              the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
-              If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+              least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Reduce other I/O on the disk
+              of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -1880,9 +1880,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
-              at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on
-              the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
-              If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+              at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the
+              disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
@@ -1915,9 +1915,9 @@ spec:
               Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
               {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
-              at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on
-              the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}.
-              If member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+              at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Reduce other I/O on the
+              disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
               disk (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or

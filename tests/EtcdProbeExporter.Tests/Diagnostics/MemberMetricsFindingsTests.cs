@@ -93,9 +93,12 @@ public sealed class MemberMetricsFindingsTests
     [Fact]
     public void Quota_comes_from_the_metrics_if_Status_lacks_it()
     {
-        var size = TestClusters.Healthy().Endpoints[0].Probes.Status!.DbSize;
+        var state = CreateState(Normal with { QuotaBytes = 1000 }, Normal, Normal);
+        var first = state.Probes.Endpoints[0];
+        first = first with { Sample = first.Sample! with { Status = first.Status! with { DbSize = 900, DbSizeQuota = null } } };
 
-        Diagnose(Normal with { QuotaBytes = size + (size / 10) }, Normal, Normal).FirstStep!.Cause.Name.Should().Be("quota_low");
+        Diagnosis.Diagnose(TestClusters.CreateState([first, .. state.Probes.Endpoints.Skip(1)])).FirstStep!.Cause.Name
+            .Should().Be("quota_low");
     }
 
     [Fact]
