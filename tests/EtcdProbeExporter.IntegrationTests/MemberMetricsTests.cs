@@ -8,7 +8,7 @@ public sealed class MemberMetricsTests
 {
     /// <summary>The names and bucket bounds of etcd's metrics depend on the release.</summary>
     [EtcdFact("strace")]
-    public async Task Check_reports_the_figures_of_slow_disks_and_no_network_delay()
+    public async Task Check_reports_the_figures_of_slow_disks_and_the_slow_puts()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var first = await etcd.Members[0].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));

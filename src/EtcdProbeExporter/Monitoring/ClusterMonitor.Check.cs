@@ -133,9 +133,9 @@ internal sealed partial class ClusterMonitor
     /// </summary>
     private async Task ObserveWhileSlowAsync(CancellationToken cancellationToken)
     {
-        var until = _time.Now() + (Latest.Endpoints.Any(LooksSlow) ? SlowCheckExtension : TimeSpan.Zero);
-        var fsyncDeadline = _time.Now() + MaxFsyncWait.AtMost(2 * _cluster.Probe.Timeout);
-        while (_time.Now() < until || (_time.Now() < fsyncDeadline && IsWaitingForFsync(Latest)))
+        var (slowDeadline, fsyncDeadline) = (_time.Now() + SlowCheckExtension, _time.Now() + MaxFsyncWait);
+        while ((_time.Now() < slowDeadline && Latest.Endpoints.Any(LooksSlow))
+            || (_time.Now() < fsyncDeadline && IsWaitingForFsync(Latest)))
         {
             await Task.Delay(CheckRoundDelay, _time, cancellationToken);
             var usable = Latest.Endpoints.Where(e => e.Traits.IsUsable).Select(e => e.Probes.Address);
@@ -146,7 +146,7 @@ internal sealed partial class ClusterMonitor
 
         // The whole duration counts, because the network delay is estimated from reads that may have waited for a slow disk.
         static bool LooksSlow(EndpointHealth endpoint) => endpoint.Traits.IsUsable
-            && (SamplingPolicy.HasHighLatency(endpoint.Probes.Metrics)
+            && (SamplingPolicy.HasHighLatency(endpoint.Probes.Metrics) || endpoint.Probes.SlowPuts.DelayedCount > 1
                 || endpoint.Probes.Operations.Any(o => o.Last?.Duration >= SlowPutHistory.DelayedLatency));
     }
 
