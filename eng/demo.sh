@@ -7,7 +7,7 @@ usage() {
   cat <<'U'
 usage: ./eng/demo.sh [--fault degraded-disks|hung-disk|freeze|kill] [--prometheus] [--duration SECONDS]
 
-  --fault degraded-disks  delay fdatasync by 600 ms on the leader and 60 ms on the followers; writes are slow but mostly complete
+  --fault degraded-disks  delay fdatasync by 400 ms on the leader and 40 ms on the followers; writes are slow but mostly complete
   --fault hung-disk       block the leader's fdatasync; it still claims leadership and writes through it time out (alias: slow-disk)
   --fault freeze          pause a follower (SIGSTOP); its port stays open but it does not respond
   --fault kill            kill a follower (SIGKILL)
@@ -224,9 +224,9 @@ inject_fault() {
       log_step "fault: paused m$victim (SIGSTOP); its port and connections stay open"
       kill -STOP "${member[victim]}" ;;
     degraded-disks)
-      log_step "fault: delayed fdatasync by 600 ms on the leader, m$victim, and by 60 ms on the other members"
+      log_step "fault: delayed fdatasync by 400 ms on the leader, m$victim, and by 40 ms on the other members"
       for i in 0 1 2; do
-        delay_fsync $i $((i == victim ? 600000 : 60000))
+        delay_fsync $i $((i == victim ? 400000 : 40000))
       done ;;
     hung-disk)
       log_step "fault: blocked fdatasync on the leader, m$victim; it keeps claiming leadership in its status"
