@@ -99,7 +99,7 @@ internal static class TimelineEventFactory
         current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
             ? fault.Text
             : current.IsDegraded(endpoint)
-            ? $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} completes requests, but is degraded"
+            ? $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} completes its probes in time"
             : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} is {endpoint.State.Label()}"
                 + (endpoint.IsHealthy && last is { Traits.IsNormal: false } ? " again" : "");
 

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Reports;
 
-/// <summary>Builds the row that shows how far each member's raft index is behind the most advanced member.</summary>
+/// <summary>Builds the row that shows how far each member's raft index is behind. The leader commits first, so it never is.</summary>
 internal static class RaftLagRow
 {
     /// <summary>The entries that may be in flight on a quiet cluster, such as the probes' own writes.</summary>
@@ -15,8 +15,10 @@ internal static class RaftLagRow
         var writesPerSecond = columns.Max(c => c.Metrics?.WritesPerSecond);
         return new(
             "Raft entries behind",
-            [.. samples.Select(sample => sample is null || writesPerSecond is not { } rate ? MemberMetricsRow.Unknown
-                : CreateCell(GetLag(sample, samples.OfType<StatusSample>(), rate), rate))],
+            [
+                .. columns.Zip(samples, (c, sample) => sample is null || writesPerSecond is not { } rate ? MemberMetricsRow.Unknown
+                    : CreateCell(c.Heading.IsLeader ? 0 : GetLag(sample, samples.OfType<StatusSample>(), rate), rate)),
+            ],
             "Raft entries behind: normal is under a second of writes. A member falls behind if its disk, CPU or peer link is too slow.");
     }
 

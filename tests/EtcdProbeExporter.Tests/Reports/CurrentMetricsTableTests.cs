@@ -117,9 +117,9 @@ public sealed class CurrentMetricsTableTests
     [Theory]
     [InlineData(0, "Raft entries behind: 0 | 0 | 500 !")]
     [InlineData(5, null)]
-    public void Raft_lag_excludes_the_entries_written_between_the_samples(double secondsApart, string? expected)
+    public void Raft_lag_excludes_the_leader_and_the_entries_written_between_the_samples(double secondsApart, string? expected)
     {
-        var state = Cluster((_, m) => m with { WritesPerSecond = 100 }).WithEndpoints((n, e) => n == 3 ? e : e with
+        var state = Cluster((_, m) => m with { WritesPerSecond = 100 }).WithEndpoints((n, e) => n != 2 ? e : e with
         {
             Sample = e.Sample! with { Status = e.Status! with { RaftIndex = 510 }, ReceivedAt = At(secondsApart) },
         });
