@@ -45,6 +45,6 @@ internal static class MissingMetricsNotes
                 : error.IsTimeout ? $" The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}"
                 : $" To read them, {Fix}");
 
-    private static string FormatNames(IReadOnlyList<string> names) =>
+    private static string FormatNames(List<string> names) =>
         DisplayFormat.JoinNames(names.Count > MaxNames ? [.. names.Take(MaxNames), $"{names.Count - MaxNames} more"] : names);
 }
