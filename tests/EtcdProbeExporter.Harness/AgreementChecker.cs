@@ -25,11 +25,26 @@ internal sealed record AlertComparison(string Alert, HealthView View, IReadOnlyL
 /// <param name="detectionTime">How long a condition must have held before a running exporter has to show it.</param>
 internal sealed class AgreementChecker(TimeSpan detectionTime)
 {
+    /// <summary>
+    /// The alerts that a single probe round cannot evaluate. They need the watch, lease or disk probe or earlier events, or describe the
+    /// running exporter.
+    /// </summary>
+    private static readonly HashSet<string> AlertsBeyondCheck =
+    [
+        "EtcdWatchStalled", "EtcdWatchStarved", "EtcdLeaseFailing", "EtcdProbeDiskSlow",
+        "EtcdFrequentLeaderChanges", "EtcdConsistencyViolation", "EtcdSnapshotSendFailing",
+        "EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeInternalError", "EtcdProbeConfigRefused",
+    ];
+
+    /// <summary>Returns whether the view has the information to show the alert's condition.</summary>
+    public static bool CanShow(HealthView view, string alert) => view != HealthView.Check || !AlertsBeyondCheck.Contains(alert);
+
     /// <summary>Returns one comparison for each alert and view that have a claim made during a lasting condition.</summary>
     public IReadOnlyList<AlertComparison> Compare(IReadOnlyList<AlertSample> samples, IReadOnlyList<HealthClaim> claims) =>
     [
         .. from claim in claims
            from alert in GetLastingAlerts(samples, claim)
+           where CanShow(claim.View, alert)
            group claim by (Alert: alert, claim.View) into comparison
            select new AlertComparison(comparison.Key.Alert, comparison.Key.View, [.. comparison]),
     ];

@@ -103,7 +103,8 @@ internal sealed class AgreementRecorder : IAsyncDisposable
         List<(int, string)> alerts;
         lock (_lock)
         {
-            alerts = [.. _samples.TakeLast(1).SelectMany(sample => sample.Alerts).Select(alert => (_faultNumber, alert))];
+            alerts = [.. _samples.TakeLast(1).SelectMany(sample => sample.Alerts)
+                .Where(alert => AgreementChecker.CanShow(HealthView.Check, alert)).Select(alert => (_faultNumber, alert))];
         }
 
         if (!_checkedAlerts.IsSupersetOf(alerts) && await RecordAsync(ReadCheckAsync) is { IsHealthy: false })

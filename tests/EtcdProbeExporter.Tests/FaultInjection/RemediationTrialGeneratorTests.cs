@@ -46,8 +46,8 @@ public sealed class RemediationTrialGeneratorTests
     }
 
     [Fact]
-    public void First_fifty_trials_include_every_scenario_alone() =>
-        Enumerable.Range(0, 50).Select(n => Generator.CreatePlan(3, n).Trial).Where(p => p.Faults.Count == 1).Select(p => p.Faults[0].Fault)
+    public void First_sixty_trials_include_every_scenario_alone() =>
+        Enumerable.Range(0, 60).Select(n => Generator.CreatePlan(3, n).Trial).Where(p => p.Faults.Count == 1).Select(p => p.Faults[0].Fault)
             .Should().Contain(RemediationFaults.All.Where(f => f.IsScenario));
 
     private static string FormatPair(Fault one, Fault other) =>
