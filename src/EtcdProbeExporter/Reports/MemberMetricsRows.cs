@@ -35,7 +35,7 @@ internal static class MemberMetricsRows
     {
         return
         [
-            CreateRow("GC pause", m => m.MeanGcPause, MemberThresholds.HasLongGcPauses),
+            CreateRow("GC pause", m => m.MeanGcPause, (m, _) => MemberThresholds.HasLongGcPauses(m)),
             CreateRow("/metrics response", m => m.ResponseTime, MemberThresholds.RespondsSlowly),
         ];
 
@@ -48,7 +48,10 @@ internal static class MemberMetricsRows
                 .. members.Select(m => m is null ? MemberMetricsRow.Unknown
                     : CreateLatencyCell(getValue(m), standsOut(m, members) ? Severity.Warning : null)),
             ],
-            CpuWaitLegend);
+            CpuWaitLegend)
+            {
+                ExplainsOtherRows = true,
+            };
     }
 
     public static MemberMetricsRow OpenFiles(IEnumerable<MemberMetricsSummary?> members) => new(
