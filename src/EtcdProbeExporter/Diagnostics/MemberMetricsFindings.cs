@@ -3,6 +3,7 @@ using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -30,12 +31,28 @@ internal static class MemberMetricsFindings
             .DistinctBy(e => (object?)e.LastMemberId ?? e.Label).Select(e => new Member(e, e.Probes.Metrics!)).ToList();
         return members.Count == 0 ? [] :
         [
+            .. CheckCpu(members, state),
             .. CheckDisk(WalFsync, members, state),
-            .. CheckDisk(BackendCommit, members, state),
             .. CheckPeerNetwork(members, state),
+            .. CheckDisk(BackendCommit, members, state), // A member that catches up after a network fault also has slow commits.
             .. members.SelectMany(member => CheckMember(member, state)),
         ];
     }
+
+    /// <summary>Reports the members that wait for CPU while puts are slow. That also raises their other latencies.</summary>
+    private static IEnumerable<Finding> CheckCpu(List<Member> members, ClusterState state) =>
+        !state.Endpoints.Any(e => e.Probes.SlowPuts is { DelayedCount: >= SlowPutHistory.MinRepeated, IsStillDelayed: true }) ? [] :
+        from member in members
+        where IsExplainedByCpu(member.Metrics.WalFsync?.P99, member, members)
+        let pause = member.Metrics.MeanGcPause is { } mean ? $", and a GC pause takes {DisplayFormat.FormatLatency(mean)}" : ""
+        select Finding.Create(
+            LatentCauses.CpuStarvation,
+            member.Endpoint.Label,
+            $"{DisplayFormat.FormatEndpoint(member.Endpoint.Probes, state.View)} is likely waiting for CPU",
+            $"it serves its metrics from memory in {DisplayFormat.FormatLatency(member.Metrics.ResponseTime ?? TimeSpan.Zero)}{pause}") with
+        {
+            DegradedEndpoints = [member.Endpoint.Label],
+        };
 
     private static IEnumerable<Finding> CheckDisk(DiskOperation operation, List<Member> members, ClusterState state)
     {
@@ -51,7 +68,7 @@ internal static class MemberMetricsFindings
         var limit = FormatLimit(slow, operation.Threshold);
 
         // The window still shows a stall that has ended, but there is nothing left to do about it.
-        var ongoing = slow.FindAll(m => operation.Threshold.IsSustained(operation.Recent(m.Metrics)));
+        var ongoing = slow.FindAll(m => operation.Threshold.EvaluateSustained(operation.Recent(m.Metrics)) is not null);
         if (ongoing.Count == 0)
         {
             return [Finding.CreatePendingNote(operation.Cause.Alert, null, $"{operation.Name} was recently slow: {values} {limit}")];
@@ -62,13 +79,14 @@ internal static class MemberMetricsFindings
         var worst = members.Where(m => ongoing.Contains(m) && 2 * operation.InWindow(m.Metrics)!.P99 >= highest.P99)
             .MaxBy(m => m.Endpoint.Label == state.View.Leader?.Endpoint)!;
 
-        var cause = SelectCause(operation.Cause, worst, members);
+        var cause = IsExplainedByCpu(highest.P99, worst, members) ? LatentCauses.CpuStarvation : operation.Cause;
         var scope = slow.Count > 1 && slow.Count == state.View.MemberList?.Count ? " on all members" : "";
         return
         [
             Finding.Create(cause, worst.Endpoint.Label, $"{operation.Name} is slow{scope}: {values} {limit}") with
             {
-                Level = operation.Threshold.Evaluate(highest)!.Value,
+                Level = ongoing.SelectMany(m => new[] { operation.InWindow(m.Metrics), operation.Recent(m.Metrics) })
+                    .Min(operation.Threshold.EvaluateSustained)!.Value,
                 DegradedEndpoints = [.. ongoing.Select(m => m.Endpoint.Label)],
             },
         ];
@@ -96,7 +114,8 @@ internal static class MemberMetricsFindings
 
         // The suspect is the member that the most slow links have in common.
         var suspect = members.MaxBy(m => links.Count(link => link.From == m || link.To == m.Endpoint.LastMemberId))!;
-        var (cause, label) = (SelectCause(LatentCauses.HighPeerRoundTrip, suspect, members), suspect.Endpoint.Label);
+        var cause = IsExplainedByCpu(links[0].P99, suspect, members) ? LatentCauses.CpuStarvation : LatentCauses.HighPeerRoundTrip;
+        var label = suspect.Endpoint.Label;
 
         // etcd smooths the value, so it stays high for minutes after a member was paused. It needs action only while writes are slow.
         return suspect.Endpoint is { IsHealthy: true, Probes.SlowPuts.IsStillDelayed: false }
@@ -146,9 +165,8 @@ internal static class MemberMetricsFindings
         Finding CreateNote(Alert alert, string predicate) => Finding.CreatePendingNote(alert, label, $"{FormatEndpoint()} {predicate}");
     }
 
-    /// <summary>A process that waits for CPU also reports a slow disk and distant peers, so neither is then the known cause.</summary>
-    private static Cause SelectCause(Cause cause, Member suspect, List<Member> members) =>
-        MemberThresholds.WaitsForCpu(suspect.Metrics, members.Select(m => m.Metrics)) ? LatentCauses.SlowWrites : cause;
+    private static bool IsExplainedByCpu(TimeSpan? latency, Member suspect, List<Member> members) =>
+        MemberThresholds.IsExplainedByCpu(latency, suspect.Metrics, members.Select(m => m.Metrics));
 
     private static string GetName(Member member, ClusterState state) =>
         DisplayFormat.GetUniqueMemberName(member.Endpoint.Probes, state.View) is { Length: > 0 } name ? name : member.Endpoint.Label;

@@ -53,9 +53,16 @@ internal static class MemberThresholds
     public static bool WaitsForCpu(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
         HasLongGcPauses(member) || RespondsSlowly(member, cluster);
 
+    /// <summary>
+    /// Returns whether waiting for CPU can account for a disk or peer latency. A slow disk can also prolong a pause, so a far higher
+    /// latency has its own cause.
+    /// </summary>
+    public static bool IsExplainedByCpu(TimeSpan? latency, MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
+        WaitsForCpu(member, cluster) && !(latency > OutlierFactor * new[] { member.MeanGcPause, member.ResponseTime }.Max());
+
     public static bool HasLongGcPauses(MemberMetricsSummary member) => member.MeanGcPause >= LongGcPause;
 
-    /// <summary>The response time includes the network path from the exporter, so another member must be much faster.</summary>
+    /// <summary>The response time includes one round trip from the exporter, so another member must be much faster.</summary>
     public static bool RespondsSlowly(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
         member.ResponseTime >= SlowResponse && member.ResponseTime >= OutlierFactor * cluster.Min(other => other?.ResponseTime);
 
@@ -70,11 +77,18 @@ internal sealed record LatencyThreshold(TimeSpan Warning, TimeSpan Critical)
     /// slowest one, so a single outlier counts only if it raises the mean to the warning threshold.
     /// </summary>
     public Severity? Evaluate(LatencyHistogram? latency) =>
-        latency?.P99 is not { } p99 || p99 < Warning || (latency.CountFromBucketOf(Warning) < 2 && latency.Mean < Warning) ? null
+        latency?.P99 is not { } p99 || p99 < Warning || !(latency.Mean >= Warning || IsRepeatedlyAbove(latency, Warning)) ? null
         : p99 >= Critical ? Severity.Critical
         : Severity.Warning;
 
-    /// <summary>Returns whether the threshold is exceeded repeatedly, or by most observations, rather than by a single stall.</summary>
-    public bool IsSustained(LatencyHistogram? latency) =>
-        Evaluate(latency) is not null && latency!.CountFromBucketOf(Warning) is var slow && (slow > 1 || 2 * slow >= latency.Count);
+    /// <summary>Returns the severity that does not rest on a single outlier, or null if there is none.</summary>
+    public Severity? EvaluateSustained(LatencyHistogram? latency) => latency is null ? null
+        : IsRepeatedlyAbove(latency, Critical) ? Severity.Critical
+        : IsRepeatedlyAbove(latency, Warning) ? Severity.Warning
+        : null;
+
+    // A very slow disk may complete only one operation. The mean without the slowest covers the bucket that contains the threshold.
+    private static bool IsRepeatedlyAbove(LatencyHistogram latency, TimeSpan threshold) => latency.P99 is { } p99 && p99 >= threshold
+        && (latency.Count == 1 || latency.CountAbove(threshold) > 1
+            || (latency.Sum - p99.TotalSeconds) / (latency.Count - 1) >= threshold.TotalSeconds);
 }

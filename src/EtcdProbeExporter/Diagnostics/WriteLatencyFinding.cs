@@ -29,9 +29,12 @@ internal static class WriteLatencyFinding
         var name = DisplayFormat.FormatEndpoint(endpoint.Probes, state.View);
         if (!put.Succeeded)
         {
-            // The state does not change for one put, which an election may have dropped.
+            // The state does not change for one put, which an election may have dropped. A check has no later put to wait for.
             var text = $"the latest put through {name} failed ({DisplayFormat.FormatFailure(put)})";
-            return Finding.CreatePendingNote(AlertCatalog.EndpointWriteStalled, label, text) with { DegradedEndpoints = [label] };
+            var failure = state.IsSingleCheck
+                ? Finding.Create(LatentCauses.SlowWrites, label, text)
+                : Finding.CreatePendingNote(AlertCatalog.EndpointWriteStalled, label, text);
+            return failure with { DegradedEndpoints = [label] };
         }
 
         var description = puts.DelayedCount > 1 ? DescribeRepeated(puts, put, name) : DescribeSingle(put, name);

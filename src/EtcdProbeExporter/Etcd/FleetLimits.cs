@@ -17,6 +17,9 @@ internal sealed class FleetLimits
     /// <summary>Limits the sampling of members' metrics. Each fetch opens a connection and reads about 200 kB.</summary>
     public Throttle MetricsFetches { get; } = new(MetricsFetchesPerSecond);
 
+    /// <summary>The part of <see cref="MetricsFetches"/> that routine samples may claim while diagnoses need all of it.</summary>
+    public Throttle OverdueMetricsFetches { get; } = new(MetricsFetchesPerSecond / 5);
+
     /// <summary>Limits the evaluations of clusters in which nothing has changed.</summary>
     public Throttle SteadyEvaluations { get; } = new(SteadyEvaluationsPerSecond);
 }

@@ -54,8 +54,8 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     /// <summary>The latency without the slow observations: the mean, but at most the upper bound of the first quartile's bucket.</summary>
     public TimeSpan? Usual => Mean?.AtMost(ToTimeSpan(GetUpperBound(FindBucket(0.25))));
 
-    /// <summary>Returns the number of observations in the bucket that contains the latency and in all higher buckets.</summary>
-    public long CountFromBucketOf(TimeSpan latency) => Buckets.Where((_, i) => GetUpperBound(i) > latency.TotalSeconds).Sum();
+    /// <summary>Returns the number of observations in the buckets that lie entirely above the latency.</summary>
+    public long CountAbove(TimeSpan latency) => Buckets.Where((_, i) => i > 0 && GetUpperBound(i - 1) >= latency.TotalSeconds).Sum();
 
     /// <summary>Returns the observations since an earlier sample of the same histogram, or null if the counters were reset.</summary>
     public LatencyHistogram? Since(LatencyHistogram earlier)

@@ -30,6 +30,9 @@ internal sealed record MemberMetricsHistory
     /// <summary>The error of the latest fetch, or null if it succeeded.</summary>
     public MemberMetricsError? Error { get; private init; }
 
+    /// <summary>When the first of the fetches that failed in a row was requested, or null if the latest succeeded.</summary>
+    public Instant? FailingSince { get; private init; }
+
     /// <summary>The figures for the retained samples, or null if there is no sample.</summary>
     public MemberMetricsSummary? Summary { get; private init; }
 
@@ -40,8 +43,13 @@ internal sealed record MemberMetricsHistory
 
     public MemberMetricsHistory Add(MemberMetricsSample sample)
     {
+        if (sample is { MemberId: { } id, Status: { } status } && id != status.MemberId)
+        {
+            return Add(MemberMetricsError.ForOtherMember(sample));
+        }
+
         // The member may have served overlapping requests in either order, and counters that go back would look like a restart.
-        if (Latest is { } latest && sample.RequestedAt < latest.RequestedAt + latest.ResponseTime)
+        if (Latest is { } latest && sample.RequestedAt < latest.RespondedAt)
         {
             return this;
         }
@@ -58,7 +66,8 @@ internal sealed record MemberMetricsHistory
         return new MemberMetricsHistory { Samples = samples, Summary = MemberMetricsSummarizer.Summarize(samples) };
     }
 
-    public MemberMetricsHistory Add(MemberMetricsError error) => error.RequestedAt < LastRequestedAt ? this : this with { Error = error };
+    public MemberMetricsHistory Add(MemberMetricsError error) =>
+        error.RequestedAt < LastRequestedAt ? this : this with { Error = error, FailingSince = FailingSince ?? error.RequestedAt };
 
     /// <summary>Returns the samples, newest first, without those that are closer than the given time to the previous result.</summary>
     public IEnumerable<MemberMetricsSample> GetNewestFirst(TimeSpan spacing)

@@ -9,8 +9,13 @@ namespace EtcdProbeExporter.Etcd;
 /// </summary>
 internal sealed class MemberMetricsParser
 {
-    /// <summary>Bounds what one response can add to the history. etcd keeps the series of removed peers until it restarts.</summary>
-    public const int MaxPeers = 32;
+    /// <summary>
+    /// Bounds what one response can add to the history. It is generous, because etcd keeps the series of removed peers until it restarts,
+    /// and a peer without traffic counters looks dead.
+    /// </summary>
+    public const int MaxPeers = 1024;
+
+    private const int MaxRoundTripPeers = 64;
 
     /// <summary>The largest integer that a double holds exactly. No real value is larger, and sums do not overflow.</summary>
     private const double MaxValue = 1L << 53;
@@ -127,7 +132,7 @@ internal sealed class MemberMetricsParser
         }
         else if (TrySkip(ref line, "peer_round_trip_time_seconds"u8) && ParseId(line, "To=\""u8) is { } peer)
         {
-            if (!_roundTrips.ContainsKey(peer) && _roundTrips.Count < MaxPeers)
+            if (!_roundTrips.ContainsKey(peer) && _roundTrips.Count < MaxRoundTripPeers)
             {
                 _roundTrips[peer] = new HistogramParser(LatencyHistogram.EmptyPeer);
             }

@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Net.Security;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd.Connection;
 
@@ -50,6 +51,20 @@ internal sealed class MemberMetricsResponse : IDisposable
 
     public Stream Body { get; }
 
+    public Instant RequestedAt { get; private init; }
+
+    /// <inheritdoc cref="MemberMetricsSample.RespondedAt"/>
+    public Instant RespondedAt { get; private init; }
+
+    /// <summary>Connecting takes up to three round trips, which would make a distant member look busy.</summary>
+    private Instant ConnectedAt { get; init; }
+
+    /// <summary>Returns the sample that the parser read from the body, or null if the body did not contain etcd's metrics.</summary>
+    public MemberMetricsSample? CreateSample(MemberMetricsParser parser) =>
+        parser.Build(RequestedAt) is { } sample
+            ? sample with { RespondedAt = RespondedAt, ResponseTime = RespondedAt - ConnectedAt }
+            : null;
+
     /// <param name="cluster">Provides the metrics URL of the members and the TLS credentials for https.</param>
     /// <param name="accept">The value of the Accept header, or an empty string to accept any format.</param>
     public static async Task<MemberMetricsResponse> FetchAsync(
@@ -58,7 +73,9 @@ internal sealed class MemberMetricsResponse : IDisposable
         var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
         var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.CreateClientOptions(url.Host) : null;
         tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
-        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan, MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint));
+        var requestedAt = cluster.Time.Now();
+        var (connectedAt, socket) = (requestedAt, MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint));
+        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan, socket, () => connectedAt = cluster.Time.Now());
         HttpResponseMessage? response = null;
         try
         {
@@ -69,7 +86,12 @@ internal sealed class MemberMetricsResponse : IDisposable
             }
 
             response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-            return new MemberMetricsResponse(response, await response.Content.ReadAsStreamAsync(cancellationToken), http);
+            return new MemberMetricsResponse(response, await response.Content.ReadAsStreamAsync(cancellationToken), http)
+            {
+                RequestedAt = requestedAt,
+                ConnectedAt = connectedAt,
+                RespondedAt = cluster.Time.Now(),
+            };
         }
         catch
         {

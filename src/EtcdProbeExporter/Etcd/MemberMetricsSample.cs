@@ -14,9 +14,12 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// <summary>The start time is derived from the boot time in whole seconds, which moves when the clock is adjusted.</summary>
     public const double StartTimeToleranceSeconds = 1.5;
 
-    private static readonly TimeSpan SlowDiskLatency = TimeSpan.FromMilliseconds(65);
+    private static readonly TimeSpan SlowDiskLatency = TimeSpan.FromMilliseconds(64);
 
-    /// <summary>The time from the request to the response headers. etcd gathers all metrics before it sends them.</summary>
+    /// <summary>When the response headers arrived. etcd gathers all metrics before it sends them.</summary>
+    public Instant RespondedAt { get => Instant.Max(field, RequestedAt); init; }
+
+    /// <summary>The time from the established connection to the response headers.</summary>
     public TimeSpan ResponseTime { get; init; }
 
     /// <summary>The ID in <c>etcd_server_id</c>, or null if the metric is absent.</summary>
@@ -45,7 +48,7 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// The number of WAL fsyncs and backend commits that took more than 64 ms, which is a bucket bound in both histograms.
     /// </summary>
     public long SlowDiskOperations =>
-        (WalFsync?.CountFromBucketOf(SlowDiskLatency) ?? 0) + (BackendCommit?.CountFromBucketOf(SlowDiskLatency) ?? 0);
+        (WalFsync?.CountAbove(SlowDiskLatency) ?? 0) + (BackendCommit?.CountAbove(SlowDiskLatency) ?? 0);
 
     /// <summary>The value of <c>etcd_server_quota_backend_bytes</c>, or null if the metric is absent or the quota is disabled.</summary>
     public long? QuotaBytes { get; init; }

@@ -41,7 +41,7 @@ internal static class MemberMetricsSummarizer
             RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
             RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
             HasSlowDiskOperations = last.SlowDiskOperations
-                > (samples.LastOrDefault(sample => last.RequestedAt - sample.RequestedAt >= SlowDiskRetention) ?? first).SlowDiskOperations,
+                > samples.First(sample => last.RequestedAt - sample.RequestedAt <= SlowDiskRetention).SlowDiskOperations,
             PeerReceivedBytesPerSecond = last.ReceivedFromPeers.Count == 0 ? null
                 : Increase(static sample => sample.ReceivedFromPeers.Values.Sum()) / seconds,
             CpuCores = Increase(static sample => sample.CpuSeconds) / seconds,

@@ -25,7 +25,7 @@ internal sealed record MemberMetricsSummary
     /// <summary>The part of <see cref="BackendCommit"/> from the last few seconds in which any commit completed.</summary>
     public LatencyHistogram? RecentBackendCommit { get; init; }
 
-    /// <summary>Whether an fsync or a commit took more than 64 ms in about the last 30 seconds.</summary>
+    /// <summary>Whether an fsync or a commit took more than 64 ms between two samples of the last 30 seconds.</summary>
     public bool HasSlowDiskOperations { get; init; }
 
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
@@ -73,6 +73,10 @@ internal sealed record MemberMetricsSummary
 
     /// <summary>The backend quota, or null if it is disabled.</summary>
     public long? QuotaBytes { get; init; }
+
+    /// <summary>Returns only the values about limits, which stay relevant longer than rates and latencies.</summary>
+    public MemberMetricsSummary GetLimits() =>
+        new() { SampledAt = SampledAt, OpenFiles = OpenFiles, MaxOpenFiles = MaxOpenFiles, QuotaBytes = QuotaBytes };
 }
 
 /// <summary>The round-trip time from a member to one peer. It has at least one observation.</summary>

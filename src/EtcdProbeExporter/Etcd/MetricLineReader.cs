@@ -23,15 +23,14 @@ internal static class MetricLineReader
         try
         {
             using var response = await MemberMetricsResponse.FetchAsync(cluster, endpoint, "", deadline.Token);
-            var responseTime = cluster.Time.Now() - requestedAt;
             if ((response.Error ?? (response.ContentEncoding is null ? null : "returned an unexpected Content-Encoding")) is { } error)
             {
                 return (null, new(requestedAt, error));
             }
 
             await ReadAsync(response.Body, parser.AddLine, deadline.Token);
-            return parser.Build(requestedAt) is { } sample
-                ? (sample with { ResponseTime = responseTime }, null)
+            return response.CreateSample(parser) is { } sample
+                ? (sample, null)
                 : (null, new(requestedAt, "returned a response without etcd metrics"));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

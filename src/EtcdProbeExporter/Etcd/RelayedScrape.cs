@@ -1,12 +1,10 @@
-using EtcdProbeExporter.Common;
-
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
 /// Parses a member's metrics while they are relayed to Prometheus, so that the exporter need not fetch them itself. It never fails the
 /// relay: a response that it cannot read yields no sample.
 /// </summary>
-internal sealed class RelayedScrape(Instant requestedAt, TimeSpan responseTime)
+internal sealed class RelayedScrape
 {
     /// <summary>The longest line that is kept across two blocks. The lines that the parser reads are far shorter.</summary>
     private const int MaxLineLength = 512;
@@ -18,9 +16,13 @@ internal sealed class RelayedScrape(Instant requestedAt, TimeSpan responseTime)
     private readonly byte[] _line = new byte[MaxLineLength];
     private int _length;
 
-    /// <summary>Returns a parser for the response, or null if it is not plain text or the history does not need it.</summary>
-    public static RelayedScrape? Start(MemberMetricsResponse response, MemberMetricsHistory history, Instant requestedAt, Instant now) =>
-        response.IsText && !(requestedAt - history.Latest?.RequestedAt < MinSpacing) ? new(requestedAt, now - requestedAt) : null;
+    /// <summary>
+    /// Returns a parser for the response, or null if it is not plain text or the history does not need it. A response that took longer than
+    /// the exporter's own fetches may is not used either, because it is unknown when its values were read.
+    /// </summary>
+    public static RelayedScrape? Start(MemberMetricsResponse response, MemberMetricsHistory history) =>
+        response.IsText && response.RespondedAt - response.RequestedAt <= MetricLineReader.FetchTimeout
+        && !(response.RequestedAt - history.Latest?.RequestedAt < MinSpacing) ? new() : null;
 
     public void Append(ReadOnlySpan<byte> block)
     {
@@ -41,11 +43,11 @@ internal sealed class RelayedScrape(Instant requestedAt, TimeSpan responseTime)
         Buffer(block);
     }
 
-    /// <summary>Returns the sample, or null if the response did not contain etcd's metrics. Call it after the last block.</summary>
-    public MemberMetricsSample? Complete()
+    /// <summary>Parses the last line and returns the parser. Call it after the last block.</summary>
+    public MemberMetricsParser Complete()
     {
         Append("\n"u8);
-        return _parser.Build(requestedAt) is { } sample ? sample with { ResponseTime = responseTime } : null;
+        return _parser;
     }
 
     private void Buffer(ReadOnlySpan<byte> part)

@@ -40,7 +40,7 @@ internal sealed record HealthyFsyncWindow(Instant Start, Instant End)
                 return null;
             }
 
-            start = Instant.Max(start, samples[healthyIntervals].RequestedAt + samples[healthyIntervals].ResponseTime);
+            start = Instant.Max(start, samples[healthyIntervals].RespondedAt);
             end = Instant.Min(end ?? samples[1].RequestedAt, samples[1].RequestedAt);
         }
 

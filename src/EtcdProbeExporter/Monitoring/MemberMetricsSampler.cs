@@ -12,8 +12,8 @@ namespace EtcdProbeExporter.Monitoring;
 /// </summary>
 /// <remarks>
 /// <see cref="SamplingPolicy"/> decides when a member is due, and a relayed scrape counts as a sample. All clusters share one budget. A
-/// sample that a diagnosis waits for reserves its turn, and the others use what is left. Only <see cref="SampleAsync"/> may run
-/// concurrently with an evaluation.
+/// sample that a diagnosis waits for reserves its turn. The others use what is left, or a fifth of the budget once they are overdue. Only
+/// <see cref="SampleAsync"/> may run concurrently with an evaluation.
 /// </remarks>
 internal sealed class MemberMetricsSampler(ClusterContext cluster)
 {
@@ -26,8 +26,8 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     /// <summary>How long the figures of a sample are shown. It allows for the longest routine interval and delay.</summary>
     private static readonly TimeSpan SummaryLifetime = TimeSpan.FromMinutes(3);
 
-    /// <summary>The same limit once fetches fail or the member is down. One failed fetch does not remove the figures.</summary>
-    private static readonly TimeSpan SummaryLifetimeWhileFailing = TimeSpan.FromSeconds(15);
+    /// <summary>How long the figures remain once fetches fail, and the age at which those of a member that is down expire.</summary>
+    private static readonly TimeSpan FailureGracePeriod = TimeSpan.FromSeconds(15);
 
     private readonly Dictionary<string, Target> _targets = new(StringComparer.Ordinal);
     private Instant? _lastDegradedAt;
@@ -53,7 +53,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
             var isRoutine = SamplingPolicy.CanSample(endpoint, target.HasListener)
                 && SamplingPolicy.IsDue(history, SamplingPolicy.GetRoutineInterval(history, isDegraded, cluster.Probe.Interval), now);
             target.DueSince = isEvidence || isRoutine ? target.DueSince ?? now : null;
-            if (target.DueSince is { } dueSince && TryTakeTurn(target, mayReserve: isEvidence || now - dueSince >= MaxRoutineDelay, now))
+            if (target.DueSince is { } dueSince && TryTakeTurn(target, isEvidence, isOverdue: now - dueSince >= MaxRoutineDelay, now))
             {
                 (target.LastFetchAt, target.DueSince, target.TurnAt) = (now, null, null);
                 due.Add(new DueSample(endpoint.Probes, isForStall));
@@ -106,7 +106,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         var (sample, error) = await MetricLineReader.FetchSampleAsync(cluster, endpoint.Address, cancellationToken);
         if (sample is not null)
         {
-            cluster.MemberMetrics.Add(endpoint.Address.Label, sample with { Status = endpoint.Status });
+            cluster.MemberMetrics.Add(endpoint.Address.Label, sample with { Status = endpoint.IsSingleMember ? endpoint.Status : null });
         }
         else if (error is not null)
         {
@@ -151,13 +151,19 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     {
         if (history.Latest is { MemberId: { } id } latest && endpoint.Status?.MemberId is { } expected && id != expected)
         {
-            // A sample from before the member was replaced has its own Status, and the next sample corrects it.
-            return (null, latest.Status?.MemberId == id ? null
-                : new MemberMetricsError(latest.RequestedAt, $"returned the metrics of another member ({EtcdId.Format(id)})"));
+            // A sample that was checked against a Status predates a replacement of the member, and the next sample corrects it.
+            return (null, latest.Status is null ? MemberMetricsError.ForOtherMember(latest) : history.Error);
         }
 
-        var lifetime = isDown || history.Error is not null ? SummaryLifetimeWhileFailing : SummaryLifetime;
-        return history.Summary is { } summary && now - summary.SampledAt <= lifetime ? (summary, null) : (null, history.Error);
+        if (history.Summary is not { } summary || now - summary.SampledAt > (isDown ? FailureGracePeriod : SummaryLifetime))
+        {
+            return (null, history.Error);
+        }
+
+        // A member that is out of open files accepts no connection for its metrics either, so its limits are kept.
+        return !(now - history.FailingSince > FailureGracePeriod) ? (summary, null)
+            : history.Error is { IsTimeout: true } ? (summary.GetLimits(), history.Error)
+            : (null, history.Error);
     }
 
     private Target UpdateTarget(EndpointHealth endpoint, Instant now)
@@ -168,13 +174,17 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         }
 
         target.Context = target.Context.Update(endpoint, now);
-        target.IsDown = endpoint.Traits.HasNoResponse;
+        target.IsDown = !endpoint.IsResponding;
         return target;
     }
 
-    private bool TryTakeTurn(Target target, bool mayReserve, Instant now)
+    private bool TryTakeTurn(Target target, bool isEvidence, bool isOverdue, Instant now)
     {
-        target.TurnAt ??= mayReserve ? cluster.Limits.MetricsFetches.Reserve(now) : null;
+        if (target.TurnAt is null && (isEvidence || (isOverdue && cluster.Limits.OverdueMetricsFetches.TryTake(now))))
+        {
+            target.TurnAt = cluster.Limits.MetricsFetches.Reserve(now);
+        }
+
         return target.TurnAt is { } turnAt ? now >= turnAt : cluster.Limits.MetricsFetches.TryTake(now);
     }
 

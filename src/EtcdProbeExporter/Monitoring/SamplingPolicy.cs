@@ -38,9 +38,13 @@ internal static class SamplingPolicy
     public static bool CanSample(EndpointHealth endpoint, bool hasListener) =>
         endpoint.Probes.IsSingleMember && (hasListener || !endpoint.Traits.HasNoResponse);
 
-    /// <summary>Returns the interval of the samples that provide the figures. The second one comes soon, to open the window.</summary>
+    /// <summary>
+    /// Returns the interval of the samples that provide the figures. The second sample comes soon, to open the window, and so does the one
+    /// after a first failure.
+    /// </summary>
     public static TimeSpan GetRoutineInterval(MemberMetricsHistory history, bool isDegraded, TimeSpan probeInterval) =>
         isDegraded || history is { Samples.Length: 1, Error: null }
+        || (history.Error is { } error && error.RequestedAt == history.FailingSince)
             ? probeInterval.AtLeast(MinDegradedInterval).AtMost(MaxDegradedInterval)
             : IdleInterval;
 

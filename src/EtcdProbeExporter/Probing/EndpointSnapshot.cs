@@ -71,7 +71,7 @@ internal sealed record EndpointSnapshot
     /// <summary>The member's own measurements, or null if there is no current sample or the endpoint is not a single member.</summary>
     public MemberMetricsSummary? Metrics { get; init; }
 
-    /// <summary>Why <see cref="Metrics"/> is null, or null if no fetch has failed.</summary>
+    /// <summary>Why <see cref="Metrics"/> is null or has only limits. Null if the fetches work.</summary>
     public MemberMetricsError? MetricsError { get; init; }
 
     /// <summary>Storage samples from the member's own metrics, or null unless the member is stalled or has lost its leader.</summary>

@@ -31,7 +31,7 @@ internal static class MissingMetricsNotes
 
     private static IEnumerable<string> DescribeErrors(IEnumerable<MemberColumn> columns)
     {
-        var groups = columns.Where(c => c.Metrics is null && c.Endpoint.Probes.MetricsError is not null)
+        var groups = columns.Where(c => c.Endpoint.Probes.MetricsError is not null)
             .GroupBy(c => Explain(c, c.Endpoint.Probes.MetricsError!), c => c.Heading.Name).ToList();
         var notes = groups.Take(MaxNotes).Select(group => $"No metrics from {FormatNames([.. group])}: {group.Key}");
         return groups.Count <= MaxNotes ? notes

@@ -94,7 +94,6 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
             return;
         }
 
-        var requestedAt = cluster.Time.Now();
         using var upstream =
             await MemberMetricsResponse.FetchAsync(cluster, endpoint, context.Request.Headers.Accept.ToString(), cancellationToken);
         if (upstream.Error is { } error)
@@ -104,11 +103,11 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
         }
 
         using var block = MemoryPool<byte>.Shared.Rent(BlockSize);
-        var scrape = RelayedScrape.Start(upstream, cluster.MemberMetrics.Get(endpoint.Label), requestedAt, cluster.Time.Now());
+        var scrape = RelayedScrape.Start(upstream, cluster.MemberMetrics.Get(endpoint.Label));
         await RelayAsync(context.Response, upstream, scrape, block.Memory[..BlockSize], cancellationToken);
-        if (scrape?.Complete() is { } sample)
+        if (scrape is not null && upstream.CreateSample(scrape.Complete()) is { } sample)
         {
-            cluster.MemberMetrics.Add(endpoint.Label, sample with { Status = probed.Status });
+            cluster.MemberMetrics.Add(endpoint.Label, sample with { Status = probed.IsSingleMember ? probed.Status : null });
         }
     }
 

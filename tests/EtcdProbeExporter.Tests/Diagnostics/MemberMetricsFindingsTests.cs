@@ -34,8 +34,39 @@ public sealed class MemberMetricsFindingsTests
     public void Step_names_the_leader_if_the_disks_are_about_equally_slow() =>
         Diagnose(WithFsyncs((0.09, 20)), WithFsyncs((0.095, 20)), WithFsyncs((0.1, 20))).FirstStep!.Member.Should().Be("m1");
 
+    [Theory]
+    [InlineData(0.002, 0.04, true)]
+    [InlineData(0.017, 0.035, true)] // 17 ms shares a bucket with the threshold.
+    [InlineData(0.017, 0.7, false)]
+    public void Single_outlier_needs_no_action(double usual, double outlier, bool isAllClear)
+    {
+        var diagnosis = Diagnose(WithFsyncs((usual, 20), (outlier, 1)), Normal, Normal);
+
+        (diagnosis.IsHealthy, diagnosis.IsAllClear).Should().Be((true, isAllClear));
+    }
+
     [Fact]
-    public void Single_outlier_is_ignored() => Diagnose(WithFsyncs((0.002, 20), (0.04, 1)), Normal, Normal).IsAllClear.Should().BeTrue();
+    public void Single_outlier_does_not_make_a_slow_disk_critical() =>
+        Diagnose(WithFsyncs((0.03, 20), (0.7, 1)), Normal, Normal).Findings.Single().Level.Should().Be(Severity.Warning);
+
+    [Fact]
+    public void Long_GC_pauses_do_not_excuse_a_far_slower_disk() =>
+        Diagnose(WithFsyncs((8, 3)) with { MeanGcPause = Seconds(0.05) }, Normal, Normal).FirstStep!.Cause.Name.Should().Be("slow_disk");
+
+    [Theory]
+    [InlineData(0, null)]
+    [InlineData(3, "cpu_starvation")]
+    public void Member_that_waits_for_CPU_is_reported_once_puts_are_slow(int slowPuts, string? cause)
+    {
+        var put = new ProbeResult { Duration = Seconds(0.4) };
+        var history = Enumerable.Repeat(put, slowPuts).Aggregate(default(SlowPutHistory), (puts, next) => puts.Add(next));
+        var endpoints = CreateState(Normal, Normal with { ResponseTime = Seconds(0.577) }, Normal).Probes.Endpoints
+            .Select(e => e with { Operations = [e.Operations[0] with { SlowPuts = history }, .. e.Operations.Skip(1)] });
+
+        var step = Diagnosis.Diagnose(TestClusters.CreateState([.. endpoints])).FirstStep;
+
+        (step?.Cause.Name, step?.Member).Should().Be((cause, cause is null ? null : "m2"));
+    }
 
     [Fact]
     public void Disk_that_has_recovered_needs_no_action_but_is_not_all_clear()
@@ -54,7 +85,7 @@ public sealed class MemberMetricsFindingsTests
 
         var diagnosis = Diagnose(starved, Normal, Normal);
 
-        diagnosis.FirstStep!.Action.Should().Be(RemediationAction.Look);
+        diagnosis.FirstStep!.Cause.Name.Should().Be("cpu_starvation");
         EndpointCauses.HasSlowDisk(diagnosis.State.Endpoints[0], diagnosis.State).Should().BeFalse();
     }
 

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Tests.Health.Consensus;
 using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Etcd;
@@ -59,12 +60,28 @@ public sealed class MemberMetricsHistoryTests
     }
 
     [Fact]
+    public void Sample_of_another_member_is_recorded_as_an_error()
+    {
+        var own = Sample(1) with { MemberId = 1, Status = TestMembers.Status(1, 1) };
+
+        var history = History(own, own with { RequestedAt = At(6), MemberId = 2 });
+
+        (history.Latest, history.Error?.Message).Should().Be((own, "returned the metrics of another member (2)"));
+    }
+
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(65, false)]
+    public void Slow_fsync_counts_as_a_slow_disk_only_if_it_is_known_to_be_recent(double interval, bool isSlow) =>
+        History(Sample(0), Sample(interval, (0.07, 1))).Summary!.HasSlowDiskOperations.Should().Be(isSlow);
+
+    [Fact]
     public void Commit_index_of_a_starting_member_is_not_a_write_rate() =>
         History(Sample(1), Sample(6) with { CommittedProposals = 1e9 }).Summary!.WritesPerSecond.Should().BeNull();
 
     [Fact]
     public void Response_to_an_overlapping_request_is_not_taken_for_a_restart() =>
-        History(Sample(0, (0.001, 1)), Sample(5, (0.001, 9)) with { ResponseTime = Seconds(1) }, Sample(5.5, (0.001, 8)))
+        History(Sample(0, (0.001, 1)), Sample(5, (0.001, 9)) with { RespondedAt = At(6) }, Sample(5.5, (0.001, 8)))
             .Samples.Select(sample => sample.WalFsyncs).Should().Equal(1, 9);
 
     [Theory]

@@ -43,7 +43,7 @@ public sealed class RelayedScrapeTests
     [Fact]
     public void Number_of_peers_is_bounded()
     {
-        var peers = Enumerable.Range(1, 1000).Select(i => $"\netcd_network_peer_received_bytes_total{{From=\"{i}\"}} 1");
+        var peers = Enumerable.Range(1, 2000).Select(i => $"\netcd_network_peer_received_bytes_total{{From=\"{i}\"}} 1");
 
         Parse([.. Metrics, .. Encoding.UTF8.GetBytes(string.Concat(peers))], 0)!.ReceivedFromPeers.Should()
             .HaveCount(MemberMetricsParser.MaxPeers);
@@ -82,12 +82,12 @@ public sealed class RelayedScrapeTests
 
     private static MemberMetricsSample? Parse(byte[] body, double at, int blockSize = 100)
     {
-        var scrape = new RelayedScrape(At(at), TimeSpan.Zero);
+        var scrape = new RelayedScrape();
         foreach (var block in body.Chunk(blockSize))
         {
             scrape.Append(block);
         }
 
-        return scrape.Complete();
+        return scrape.Complete().Build(At(at));
     }
 }

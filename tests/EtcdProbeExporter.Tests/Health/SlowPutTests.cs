@@ -62,6 +62,10 @@ public sealed class SlowPutTests
         (diagnosis.IsHealthy, diagnosis.IsAllClear).Should().Be((isHealthy, isAllClear));
     }
 
+    [Fact]
+    public void Check_fails_if_its_last_put_timed_out() =>
+        Diagnosis.Diagnose(Run([0.01, Timeout])[^1] with { IsSingleCheck = true }).IsHealthy.Should().BeFalse();
+
     private static string GetState(ClusterState state) => state.Endpoints[0].State.Label();
 
     /// <summary>Evaluates after each put. The raft index advances throughout, so only the puts can show a stall.</summary>

@@ -147,12 +147,27 @@ public sealed class MemberMetricsSamplerTests
         endpoint = endpoint with { Kind = EndpointKind.Member };
         await sampler.SampleAsync(endpoint, CancellationToken.None);
         status = 503;
-        _time.Advance(TimeSpan.FromSeconds(5));
+        _time.Advance(SamplingPolicy.IdleInterval);
         await sampler.SampleAsync(endpoint, CancellationToken.None);
 
         sampler.Attach(endpoint, _time.Now()).Should().Match<EndpointSnapshot>(e => e.Metrics != null && e.MetricsError == null);
-        var later = sampler.Attach(endpoint, _time.Now() + TimeSpan.FromSeconds(15));
+        var later = sampler.Attach(endpoint, _time.Now() + TimeSpan.FromSeconds(16));
         (later.Metrics, later.MetricsError!.Message).Should().Be((null, "returned HTTP 503 for the metrics request"));
+    }
+
+    [Fact]
+    public void Open_files_stay_visible_while_the_member_accepts_no_connection()
+    {
+        var endpoint = TestClusters.CreateEndpoint(1, null) with { Kind = EndpointKind.Member };
+        var context = CreateContext(endpoint.Address);
+        var sample = new MemberMetricsSample(At(1), false, 1) { OpenFiles = 852, ResidentMemoryBytes = 9 };
+        context.MemberMetrics.Add(endpoint.Address.Label, sample);
+        context.MemberMetrics.Add(endpoint.Address.Label, new MemberMetricsError(At(66), "did not respond within 2s", IsTimeout: true));
+
+        var attached = new MemberMetricsSampler(context).Attach(endpoint, At(120));
+
+        (attached.Metrics?.OpenFiles, attached.Metrics?.ResidentMemoryBytes, attached.MetricsError?.IsTimeout).Should()
+            .Be((852, null, true));
     }
 
     [Theory]

@@ -53,7 +53,7 @@ public sealed class SamplingBudgetTests
     {
         var failing = Enumerable.Range(0, 333).Select(_ => CreateCluster(EndpointState.Unresponsive));
 
-        Run(90, [.. failing, CreateCluster(EndpointState.Healthy)])[^1].Should().AllSatisfy(times => times.Should().NotBeEmpty());
+        Run(150, [.. failing, CreateCluster(EndpointState.Healthy)])[^1].Should().AllSatisfy(times => times.Should().NotBeEmpty());
     }
 
     private static ClusterState CreateState(EndpointState last)

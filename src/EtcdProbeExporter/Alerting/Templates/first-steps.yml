@@ -148,6 +148,7 @@ EtcdProbeSlowWrites:
   part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
   slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
+  cpu_starvation: "Check the CPU limit and throttling of member {member}, and the CPU load and steal time of node {node}. A member that lacks CPU also logs slow disk warnings."
   slow_with_leader: "Cause not determined. Check the leader first: it is also slow, and writes through every member wait for it."
   slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
   slow_disk: "Reduce I/O load on the disk of node {node}, such as a backup job or a noisy neighbor. If all endpoints are slow, start with the leader's node."

@@ -82,7 +82,7 @@ internal static partial class EndpointCauses
     /// </summary>
     public static bool HasSlowDisk(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint.Probes.Metrics is { HasSlowDiskOperations: true } metrics
-        && !MemberThresholds.WaitsForCpu(metrics, cluster.Endpoints.Select(e => e.Probes.Metrics))
+        && !MemberThresholds.IsExplainedByCpu(GetDiskLatency(metrics), metrics, cluster.Endpoints.Select(e => e.Probes.Metrics))
         && !cluster.Endpoints.Any(other => GetDiskLatency(other.Probes.Metrics) > MuchSlower * GetDiskLatency(metrics));
 
     /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>

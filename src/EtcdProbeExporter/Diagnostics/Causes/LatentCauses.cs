@@ -60,6 +60,8 @@ internal static class LatentCauses
     public static readonly Cause SlowBackendCommit =
         new("slow_disk", AlertCatalog.BackendCommitSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk);
 
+    public static readonly Cause CpuStarvation = new("cpu_starvation", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
+
     public static readonly Cause HighPeerRoundTrip = new("slow_peers", AlertCatalog.PeerNetworkSlow, RemediationAction.Look);
 
     public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Look);

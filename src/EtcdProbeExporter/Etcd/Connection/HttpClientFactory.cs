@@ -12,7 +12,9 @@ internal static class HttpClientFactory
 {
     /// <param name="tls">The TLS options, or null if the address does not use https.</param>
     /// <param name="unixSocket">The socket to connect to instead of the request's host, or null to use TCP.</param>
-    public static HttpClient Create(SslClientAuthenticationOptions? tls, TimeSpan timeout, UnixSocketAddress? unixSocket = null)
+    /// <param name="onConnected">Called when a connection has been established, after the TLS handshake if there is one.</param>
+    public static HttpClient Create(
+        SslClientAuthenticationOptions? tls, TimeSpan timeout, UnixSocketAddress? unixSocket = null, Action? onConnected = null)
     {
         var handler = new SocketsHttpHandler
         {
@@ -25,6 +27,11 @@ internal static class HttpClientFactory
             ConnectCallback = async (context, cancellationToken) => unixSocket is null
                 ? await ConnectAsync(context, cancellationToken)
                 : new NetworkStream(await Dialer.ConnectUnixSocketAsync(unixSocket, cancellationToken), ownsSocket: true),
+            PlaintextStreamFilter = (context, _) =>
+            {
+                onConnected?.Invoke();
+                return ValueTask.FromResult(context.PlaintextStream);
+            },
         };
         return new HttpClient(handler) { Timeout = timeout };
     }
