@@ -88,7 +88,6 @@ internal sealed record LatencyThreshold(TimeSpan Warning, TimeSpan Critical)
         : null;
 
     // A very slow disk may complete only one operation. The mean without the slowest covers the bucket that contains the threshold.
-    private static bool IsRepeatedlyAbove(LatencyHistogram latency, TimeSpan threshold) => latency.P99 is { } p99 && p99 >= threshold
-        && (latency.Count == 1 || latency.CountAbove(threshold) > 1
-            || (latency.Sum - p99.TotalSeconds) / (latency.Count - 1) >= threshold.TotalSeconds);
+    private static bool IsRepeatedlyAbove(LatencyHistogram latency, TimeSpan threshold) => latency.P99 >= threshold
+        && (latency.Count == 1 || latency.CountAbove(threshold) > 1 || latency.MeanWithoutSlowest >= threshold);
 }

@@ -24,6 +24,10 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     /// <summary>The mean, or null if there is no observation.</summary>
     public TimeSpan? Mean => Count is > 0 and var count ? ToTimeSpan(Sum / count) : null;
 
+    /// <summary>A lower bound of the mean of all observations but the slowest, or null if there are fewer than two.</summary>
+    public TimeSpan? MeanWithoutSlowest =>
+        Count is > 1 and var count ? ToTimeSpan((Sum - GetUpperBound(FindBucket(1))) / (count - 1)) : null;
+
     /// <summary>
     /// An estimate of the 99th percentile, or null if there is no observation. <c>histogram_quantile</c> would turn steady 130 ms commits
     /// into 255 ms, and 16 s commits into 8 s. This estimate selects the same bucket, and uses the sum to place the value within it. It is
