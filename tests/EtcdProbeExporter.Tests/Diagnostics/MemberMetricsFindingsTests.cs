@@ -47,7 +47,7 @@ public sealed class MemberMetricsFindingsTests
 
     [Fact]
     public void Single_outlier_does_not_make_a_slow_disk_critical() =>
-        Diagnose(WithFsyncs((0.03, 20), (0.7, 1)), Normal, Normal).Findings.Single().Level.Should().Be(Severity.Warning);
+        Diagnose(WithFsyncs((0.04, 20), (0.7, 1)), Normal, Normal).Findings.Single().Level.Should().Be(Severity.Warning);
 
     [Fact]
     public void Long_GC_pauses_do_not_excuse_a_far_slower_disk() =>
