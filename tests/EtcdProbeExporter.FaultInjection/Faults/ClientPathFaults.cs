@@ -29,7 +29,7 @@ internal static class ClientPathFaults
             "connections blackholed",
             2,
             s => BreakConnectionsAsync(s, RelayMode.Silent, StateSets.Unresponsive)) with { Alerts = UnreachableAlerts },
-        CreateRelayFault("high client RTT", 3, DelayAsync),
+        CreateRelayFault("high client RTT", 3, DelayAsync) with { AddsNetworkDelay = true },
         CreateRelayFault("watch starved by large reads", 3, LimitBandwidthAsync) with
         {
             PrepareAsync = PrepareReadsAsync,

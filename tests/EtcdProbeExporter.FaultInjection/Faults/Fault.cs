@@ -65,6 +65,12 @@ internal sealed record Fault(string Name, int Weight, Func<FaultContext, Task<Re
     /// <summary>The minimum duration in a trial with alerting, so that the fault's ticket has time to fire.</summary>
     public TimeSpan MinAlertingDuration { get; init; }
 
+    /// <summary>
+    /// Whether the fault adds a steady network delay. A running exporter counts it as slow writes until its baseline has caught up, while
+    /// <c>check</c> sees only the new delay, so EtcdProbeSlowWrites does not last.
+    /// </summary>
+    public bool AddsNetworkDelay { get; init; }
+
     /// <summary>Whether the fault enables authentication.</summary>
     public bool EnablesAuth { get; init; }
 

@@ -45,7 +45,7 @@ internal static class NetworkFaults
             MinMembers = 3,
             Alerts = SingleMemberAlerts,
         },
-        new("high peer RTT", 3, DelayPeersAsync) { MinMembers = 3, NeedsLoopback = true, UsesPeerRelays = true },
+        new("high peer RTT", 3, DelayPeersAsync) { MinMembers = 3, NeedsLoopback = true, UsesPeerRelays = true, AddsNetworkDelay = true },
         CreateNamespaceFault("lease renewals dropped", 3, DropLeaseRenewalsAsync) with
         {
             MinMembers = 3,

@@ -44,7 +44,7 @@ internal sealed class TrialEvaluator(
             misclassifications.AddRange(alertChecker.Check(alerting.Pages, alerting.Tickets));
         }
 
-        misclassifications.AddRange(comparisons.Where(c => c.Disagrees).Select(c => $"agreement: {c}"));
+        misclassifications.AddRange(comparisons.Where(c => c.Disagrees && !IsTransient(c)).Select(c => $"agreement: {c}"));
         var evaluated = result with
         {
             Misclassifications = misclassifications,
@@ -68,6 +68,9 @@ internal sealed class TrialEvaluator(
         };
         return (evaluated, FormatEvidence(misclassifications, incidents));
     }
+
+    private bool IsTransient(AlertComparison comparison) =>
+        comparison is { View: HealthView.Check, Alert: "EtcdProbeSlowWrites" } && plan.Faults.Any(f => f.Fault.AddsNetworkDelay);
 
     private AlertChecker CreateAlertChecker(TrialData data, bool hasSkippedFaults) => new()
     {
