@@ -35,6 +35,25 @@ public sealed class MemberMetricsTests
         });
     }
 
+    /// <summary>Such a member responds only to MemberList, so check never learns what kind of server it is.</summary>
+    [EtcdFact("strace")]
+    [Trait("EachRelease", "no")]
+    public async Task Check_has_the_figures_of_a_member_whose_disk_blocks_Status()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var member = await etcd.GetFollowerAsync();
+        await using var hang = await member.DelayBackendFsyncAsync(TimeSpan.FromMinutes(5));
+        await etcd.EtcdctlAsync(["put", "a", "b"], etcd.Members.First(other => other != member).Endpoint);
+
+        var (_, output, _) = await Condition.EventuallyAsync(
+            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]),
+            run => run.Output.Contains("\"kind\": null", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(60),
+            "Status is blocked");
+
+        GetFigures(output).Should().HaveCount(3).And.OnlyContain(figures => figures.ValueKind == JsonValueKind.Object, output);
+    }
+
     /// <summary>Other clients keep the backend committing, so every read waits for the disk.</summary>
     [EtcdFact("strace")]
     [Trait("EachRelease", "no")]

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -41,7 +41,7 @@ internal static class MemberMetricsFindings
 
     /// <summary>Reports the members that wait for CPU while puts are slow. That also raises their other latencies.</summary>
     private static IEnumerable<Finding> CheckCpu(List<Member> members, ClusterState state) =>
-        !state.Endpoints.Any(e => e.Probes.SlowPuts is { DelayedCount: >= SlowPutHistory.MinRepeated, IsStillDelayed: true }) ? [] :
+        !state.Endpoints.Any(e => e.Probes.SlowPuts is { DelayedCount: > 1, IsStillDelayed: true }) ? [] :
         from member in members
         where IsExplainedByCpu(member.Metrics.WalFsync?.P99, member, members)
         let pause = member.Metrics.MeanGcPause is { } mean ? $", and a GC pause takes {DisplayFormat.FormatLatency(mean)}" : ""
@@ -79,7 +79,10 @@ internal static class MemberMetricsFindings
         var worst = members.Where(m => ongoing.Contains(m) && 2 * operation.InWindow(m.Metrics)!.P99 >= highest.P99)
             .MaxBy(m => m.Endpoint.Label == state.View.Leader?.Endpoint)!;
 
-        var cause = IsExplainedByCpu(highest.P99, worst, members) ? LatentCauses.CpuStarvation : operation.Cause;
+        // A commit also does work in memory, so it points to the disk only if fsyncs are slow too.
+        var cause = IsExplainedByCpu(highest.P99, worst, members) ? LatentCauses.CpuStarvation
+            : worst.Metrics.WalFsync?.P99 >= SyncedFile.RecommendedMaxP99 ? operation.Cause
+            : LatentCauses.SlowWrites;
         var scope = slow.Count > 1 && slow.Count == state.View.MemberList?.Count ? " on all members" : "";
         return
         [
@@ -87,6 +90,7 @@ internal static class MemberMetricsFindings
             {
                 Level = ongoing.SelectMany(m => new[] { operation.InWindow(m.Metrics), operation.Recent(m.Metrics) })
                     .Min(operation.Threshold.EvaluateSustained)!.Value,
+                Runbook = operation.Cause.Alert.Name,
                 DegradedEndpoints = [.. ongoing.Select(m => m.Endpoint.Label)],
             },
         ];

@@ -20,8 +20,8 @@ internal sealed partial class ClusterMonitor
     /// <summary>How much longer a cluster is observed if something is slow.</summary>
     private static readonly TimeSpan SlowCheckExtension = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long a check waits for the first fsync of a member. The limit is lower if the probe timeout is short.</summary>
-    private static readonly TimeSpan MaxFsyncWait = TimeSpan.FromSeconds(10);
+    /// <summary>No further probe round starts once a check has run for this long. It covers one fsync of a very slow disk.</summary>
+    private static readonly TimeSpan MaxObservation = TimeSpan.FromSeconds(10);
 
     /// <summary>The pause before each further probe round, in which a running backend commit completes.</summary>
     private static readonly TimeSpan CheckRoundDelay = TimeSpan.FromMilliseconds(500);
@@ -33,6 +33,7 @@ internal sealed partial class ClusterMonitor
     public async Task<ClusterState> CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
         _isSingleCheck = true;
+        var startedAt = _time.Now();
         var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
             .RunAsync(_backupProbe.CheckAsync, cancellationToken);
         await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _prober.CheckAsync(onEndpointCompleted, cancellationToken));
@@ -46,7 +47,7 @@ internal sealed partial class ClusterMonitor
         await backupTask;
         await CollectEvidenceAsync(cancellationToken);
         await CompleteWindowAsync(cancellationToken);
-        await ObserveWhileSlowAsync(cancellationToken);
+        await ObserveWhileSlowAsync(startedAt, cancellationToken);
         return Latest;
 
         async Task SampleAndProbeAsync(IReadOnlyList<EndpointSnapshot> endpoints, Func<Task> probeAsync)
@@ -115,27 +116,30 @@ internal sealed partial class ClusterMonitor
         }
     }
 
-    /// <summary>Takes the sample that ends the window, from each member that provided the first one.</summary>
+    /// <summary>Takes the sample that ends the window. A failed fetch is repeated only if the member may have been busy.</summary>
     private async Task CompleteWindowAsync(CancellationToken cancellationToken)
     {
-        var members = GetMembersToSample().FindAll(e => _cluster.MemberMetrics.Get(e.Address.Label) is { Error: null, Latest: not null });
-        if (members.Count > 0)
+        var isSlow = Latest.Endpoints.Any(LooksSlow);
+        var members = GetMembersToSample().FindAll(e => GetHistory(e).Error is not { } error || (error.IsTimeout && isSlow));
+        if (members.Max(e => GetHistory(e).Samples.FirstOrDefault()?.RequestedAt) is { } startedAt)
         {
-            var startedAt = members.Max(e => _cluster.MemberMetrics.Get(e.Address.Label).Samples[0].RequestedAt);
             await Task.Delay((startedAt + MinCheckWindow - _time.Now()).AtLeast(TimeSpan.Zero), _time, cancellationToken);
-            await SampleAsync(members, cancellationToken);
         }
+
+        await SampleAsync(members, cancellationToken);
+
+        MemberMetricsHistory GetHistory(EndpointSnapshot endpoint) => _cluster.MemberMetrics.Get(endpoint.Address.Label);
     }
 
     /// <summary>
     /// Repeats the probes and samples if something is slow. One slow put may be chance, and a very slow fsync is counted only when it
     /// completes.
     /// </summary>
-    private async Task ObserveWhileSlowAsync(CancellationToken cancellationToken)
+    private async Task ObserveWhileSlowAsync(Instant startedAt, CancellationToken cancellationToken)
     {
-        var (slowDeadline, fsyncDeadline) = (_time.Now() + SlowCheckExtension, _time.Now() + MaxFsyncWait);
-        while ((_time.Now() < slowDeadline && Latest.Endpoints.Any(LooksSlow))
-            || (_time.Now() < fsyncDeadline && IsWaitingForFsync(Latest)))
+        var slowDeadline = _time.Now() + SlowCheckExtension;
+        while (_time.Now() - startedAt < MaxObservation
+            && ((_time.Now() < slowDeadline && Latest.Endpoints.Any(LooksSlow)) || IsWaitingForFsync(Latest)))
         {
             await Task.Delay(CheckRoundDelay, _time, cancellationToken);
             var usable = Latest.Endpoints.Where(e => e.Traits.IsUsable).Select(e => e.Probes.Address);
@@ -143,17 +147,17 @@ internal sealed partial class ClusterMonitor
             await CollectEvidenceAsync(cancellationToken);
             await SampleAsync(GetMembersToSample(), cancellationToken);
         }
-
-        // The whole duration counts, because the network delay is estimated from reads that may have waited for a slow disk.
-        static bool LooksSlow(EndpointHealth endpoint) => endpoint.Traits.IsUsable
-            && (SamplingPolicy.HasHighLatency(endpoint.Probes.Metrics) || endpoint.Probes.SlowPuts.DelayedCount > 1
-                || endpoint.Probes.Operations.Any(o => o.Last?.Duration >= SlowPutHistory.DelayedLatency));
     }
 
-    /// <summary>Returns whether a stalled member has completed no fsync in its window, while that window is still short.</summary>
+    // The whole duration counts, because the network delay is estimated from reads that may have waited for a slow disk.
+    private static bool LooksSlow(EndpointHealth endpoint) => endpoint.Traits.IsUsable
+        && (SamplingPolicy.HasHighLatency(endpoint.Probes.Metrics) || endpoint.Probes.SlowPuts.DelayedCount > 1
+            || endpoint.Probes.Operations.Any(o => o.Last?.Duration >= SlowPutHistory.DelayedLatency));
+
+    /// <summary>Returns whether a stalled member has completed no fsync in a window that is shorter than two timeouts.</summary>
     private bool IsWaitingForFsync(ClusterState state) => state.Endpoints.Any(e =>
         e is { State: EndpointState.WriteStalled, Probes.Metrics: { WalFsync.Count: 0 } metrics }
-        && metrics.Window < MaxFsyncWait.AtMost(2 * _cluster.Probe.Timeout));
+        && metrics.Window < 2 * _cluster.Probe.Timeout);
 
     private List<EndpointSnapshot> GetMembersToSample() => [.. Latest.Endpoints.Where(_sampler.CanSample).Select(e => e.Probes)];
 

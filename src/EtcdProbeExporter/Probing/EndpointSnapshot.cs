@@ -136,7 +136,7 @@ internal sealed record EndpointSnapshot
     /// <summary>
     /// Whether the endpoint's metrics describe one member. The kind of a member that responds only to MemberList is not known yet.
     /// </summary>
-    public bool IsSingleMember => Kind == EndpointKind.Member || (Kind is null && Members is { Count: > 0 });
+    public bool IsSingleMember => Kind == EndpointKind.Member || (Kind is null && Members is not null);
 
     public SlowPutHistory SlowPuts => FindOperation(ProbeOperation.Put)?.SlowPuts ?? default;
 

@@ -49,6 +49,18 @@ public sealed class MemberMetricsFindingsTests
     public void Single_outlier_does_not_make_a_slow_disk_critical() =>
         Diagnose(WithFsyncs((0.04, 20), (0.7, 1)), Normal, Normal).Findings.Single().Level.Should().Be(Severity.Warning);
 
+    [Theory]
+    [InlineData(0.002, "slow")]
+    [InlineData(0.02, "slow_disk")]
+    public void Slow_commits_point_to_the_disk_only_if_fsyncs_are_slow_too(double fsync, string cause)
+    {
+        var member = WithFsyncs((fsync, 20)) with { BackendCommit = Disk((0.1, 9)), RecentBackendCommit = Disk((0.1, 9)) };
+
+        var finding = Diagnose(member, Normal, Normal).Findings.Single();
+
+        (finding.Cause!.Name, finding.Runbook).Should().Be((cause, "EtcdBackendCommitSlow"));
+    }
+
     [Fact]
     public void Long_GC_pauses_do_not_excuse_a_far_slower_disk() =>
         Diagnose(WithFsyncs((8, 3)) with { MeanGcPause = Seconds(0.05) }, Normal, Normal).FirstStep!.Cause.Name.Should().Be("slow_disk");
