@@ -17,6 +17,8 @@ internal sealed partial class ClusterMonitor
     /// <summary>A shorter window gives no useful rates, and may end before the backend commits, which it does every 100 ms.</summary>
     private static readonly TimeSpan MinCheckWindow = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan CheckSampleInterval = TimeSpan.FromSeconds(2);
+
     /// <summary>How much longer a cluster is observed if something is slow.</summary>
     private static readonly TimeSpan SlowCheckExtension = TimeSpan.FromSeconds(3);
 
@@ -70,17 +72,23 @@ internal sealed partial class ClusterMonitor
     }
 
     /// <summary>
-    /// Evaluates repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the members' raft
-    /// indexes from before then.
+    /// Evaluates and samples repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the
+    /// members' raft indexes from before then. The network delay of a slow put is estimated from the samples so far.
     /// </summary>
     private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
     {
+        var (sampling, sampledAt) = (Task.CompletedTask, _time.Now());
         while (await Task.WhenAny(probing, Task.Delay(RecheckDelay, _time, cancellationToken)) != probing)
         {
             Evaluate();
+            if (sampling.IsCompleted && _time.Now() - sampledAt >= CheckSampleInterval)
+            {
+                await sampling;
+                (sampling, sampledAt) = (WaitAndFetchAsync(GetMembersToSample(), cancellationToken), _time.Now());
+            }
         }
 
-        await probing;
+        await Task.WhenAll(probing, sampling);
     }
 
     /// <summary>
@@ -164,9 +172,14 @@ internal sealed partial class ClusterMonitor
     /// <summary>Samples the endpoints as soon as the budget allows, and evaluates the result.</summary>
     private async Task SampleAsync(List<EndpointSnapshot> endpoints, CancellationToken cancellationToken)
     {
+        await WaitAndFetchAsync(endpoints, cancellationToken);
+        Evaluate();
+    }
+
+    private async Task WaitAndFetchAsync(List<EndpointSnapshot> endpoints, CancellationToken cancellationToken)
+    {
         await _sampler.WaitForTurnsAsync(endpoints.Count, cancellationToken);
         await FetchAsync(endpoints, cancellationToken);
-        Evaluate();
     }
 
     private Task FetchAsync(IEnumerable<EndpointSnapshot> endpoints, CancellationToken cancellationToken) => Task.WhenAll(
