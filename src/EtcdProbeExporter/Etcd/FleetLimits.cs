@@ -10,6 +10,10 @@ internal sealed class FleetLimits
 {
     public const int MetricsFetchesPerSecond = 50;
 
+    public const int DegradedMetricsFetchesPerSecond = 8;
+
+    public const int IdleMetricsFetchesPerSecond = 6;
+
     public const int SteadyEvaluationsPerSecond = 50;
 
     public WarmUpLimiter WarmUps { get; } = new();
@@ -17,8 +21,14 @@ internal sealed class FleetLimits
     /// <summary>Limits the sampling of members' metrics. Each fetch opens a connection and reads about 200 kB.</summary>
     public Throttle MetricsFetches { get; } = new(MetricsFetchesPerSecond);
 
-    /// <summary>The part of <see cref="MetricsFetches"/> that routine samples may claim while diagnoses need all of it.</summary>
-    public Throttle OverdueMetricsFetches { get; } = new(MetricsFetchesPerSecond / 5);
+    /// <summary>
+    /// The part of <see cref="MetricsFetches"/> for the figures of degraded clusters. It is small, because an overloaded exporter sees
+    /// slow puts in every cluster, and more fetches would keep it overloaded.
+    /// </summary>
+    public Throttle DegradedMetricsFetches { get; } = new(DegradedMetricsFetchesPerSecond);
+
+    /// <summary>The part for healthy clusters. It reaches 1,000 endpoints before their figures expire.</summary>
+    public Throttle IdleMetricsFetches { get; } = new(IdleMetricsFetchesPerSecond);
 
     /// <summary>Limits the evaluations of clusters in which nothing has changed.</summary>
     public Throttle SteadyEvaluations { get; } = new(SteadyEvaluationsPerSecond);

@@ -19,7 +19,7 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     /// <summary>Keeps a malformed sum within the range of <see cref="TimeSpan"/>.</summary>
     private const double MaxSeconds = 365 * 86400;
 
-    public long Count => Buckets.Sum();
+    public long Count => Buckets.Aggregate(0L, static (sum, count) => sum + count); // Sum() would box the array.
 
     /// <summary>The mean, or null if there is no observation.</summary>
     public TimeSpan? Mean => Count is > 0 and var count ? ToTimeSpan(Sum / count) : null;

@@ -12,16 +12,13 @@ namespace EtcdProbeExporter.Monitoring;
 /// </summary>
 /// <remarks>
 /// <see cref="SamplingPolicy"/> decides when a member is due, and a relayed scrape counts as a sample. All clusters share one budget. A
-/// sample that a diagnosis waits for reserves its turn. The others use what is left, or a fifth of the budget once they are overdue. Only
+/// sample that a diagnosis waits for reserves its turn at once. The others first queue for their part of the budget. Only
 /// <see cref="SampleAsync"/> may run concurrently with an evaluation.
 /// </remarks>
 internal sealed class MemberMetricsSampler(ClusterContext cluster)
 {
     /// <summary>How long frequent sampling continues after a degradation, to catch the last slow fsync and the recovery.</summary>
     private static readonly TimeSpan DegradationHoldTime = TimeSpan.FromSeconds(30);
-
-    /// <summary>A routine sample that has found no free turn for this long reserves one.</summary>
-    private static readonly TimeSpan MaxRoutineDelay = TimeSpan.FromSeconds(60);
 
     /// <summary>How long the figures of a sample are shown. It allows for the longest routine interval and delay.</summary>
     private static readonly TimeSpan SummaryLifetime = TimeSpan.FromMinutes(3);
@@ -38,6 +35,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         var (now, due) = (cluster.Time.Now(), new List<DueSample>());
         _lastDegradedAt = SamplingPolicy.IsDegraded(state) ? now : _lastDegradedAt;
         var isDegraded = now - _lastDegradedAt <= DegradationHoldTime;
+        var queue = isDegraded ? cluster.Limits.DegradedMetricsFetches : cluster.Limits.IdleMetricsFetches;
         var reporter = PeerTrafficSamples.FindReporter(state.Endpoints);
         foreach (var endpoint in state.Endpoints)
         {
@@ -52,10 +50,10 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
                 || (ReferenceEquals(endpoint.Probes, reporter) && SamplingPolicy.IsDue(history, PeerTrafficSamples.SampleInterval, now));
             var isRoutine = SamplingPolicy.CanSample(endpoint, target.HasListener)
                 && SamplingPolicy.IsDue(history, SamplingPolicy.GetRoutineInterval(history, isDegraded, cluster.Probe.Interval), now);
-            target.DueSince = isEvidence || isRoutine ? target.DueSince ?? now : null;
-            if (target.DueSince is { } dueSince && TryTakeTurn(target, isEvidence, isOverdue: now - dueSince >= MaxRoutineDelay, now))
+            if ((isEvidence || (isRoutine && target.HasWaitedIn(queue, now)))
+                && now >= (target.TurnAt ??= cluster.Limits.MetricsFetches.Reserve(now)))
             {
-                (target.LastFetchAt, target.DueSince, target.TurnAt) = (now, null, null);
+                target.RecordFetch(now);
                 due.Add(new DueSample(endpoint.Probes, isForStall));
             }
         }
@@ -178,16 +176,6 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         return target;
     }
 
-    private bool TryTakeTurn(Target target, bool isEvidence, bool isOverdue, Instant now)
-    {
-        if (target.TurnAt is null && (isEvidence || (isOverdue && cluster.Limits.OverdueMetricsFetches.TryTake(now))))
-        {
-            target.TurnAt = cluster.Limits.MetricsFetches.Reserve(now);
-        }
-
-        return target.TurnAt is { } turnAt ? now >= turnAt : cluster.Limits.MetricsFetches.TryTake(now);
-    }
-
     private bool HasListener(EndpointAddress address) =>
         (address.MetricsUrl is not null || cluster.Configuration.MetricsUrl is not null)
         && (address.Socket is not null || MetricsUrlTemplate.Resolve(cluster.Configuration, address).Port != address.Uri.Port);
@@ -195,6 +183,8 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     /// <summary>The schedule of one endpoint.</summary>
     private sealed class Target(bool hasListener)
     {
+        private readonly Dictionary<Throttle, Instant> _places = [];
+
         /// <summary>Whether the member serves its metrics on a port other than the client port.</summary>
         public bool HasListener => hasListener;
 
@@ -202,12 +192,20 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
 
         public bool IsDown { get; set; }
 
-        public Instant? LastFetchAt { get; set; }
-
-        public Instant? DueSince { get; set; }
+        public Instant? LastFetchAt { get; private set; }
 
         /// <summary>The reserved turn. It outlives a recovery, so that a flapping member holds at most one.</summary>
         public Instant? TurnAt { get; set; }
+
+        /// <summary>Joins the queue if necessary, and returns whether the wait is over.</summary>
+        public bool HasWaitedIn(Throttle queue, Instant now) =>
+            now >= (_places.TryGetValue(queue, out var place) ? place : _places[queue] = queue.Reserve(now));
+
+        public void RecordFetch(Instant now)
+        {
+            (LastFetchAt, TurnAt) = (now, null);
+            _places.Clear();
+        }
     }
 }
 

@@ -42,7 +42,7 @@ public sealed class SamplingBudgetTests
     [Fact]
     public void Mass_failure_stays_within_the_budget_and_every_diagnosis_gets_its_samples()
     {
-        var fetches = Run(20, [.. Enumerable.Range(0, 333).Select(_ => CreateCluster(EndpointState.Unresponsive))]);
+        var fetches = Run(20, CreateFleet(EndpointState.Unresponsive));
 
         fetches.Sum(cluster => cluster.Sum(times => times.Count)).Should().BeLessThanOrEqualTo(FleetLimits.MetricsFetchesPerSecond * 20);
         fetches.Min(cluster => cluster[0].Count).Should().BeGreaterThanOrEqualTo(2, "the diagnosis compares two samples of the leader");
@@ -51,9 +51,34 @@ public sealed class SamplingBudgetTests
     [Fact]
     public void Healthy_cluster_is_still_sampled_during_a_mass_failure()
     {
-        var failing = Enumerable.Range(0, 333).Select(_ => CreateCluster(EndpointState.Unresponsive));
+        var failing = CreateFleet(EndpointState.Unresponsive);
 
         Run(150, [.. failing, CreateCluster(EndpointState.Healthy)])[^1].Should().AllSatisfy(times => times.Should().NotBeEmpty());
+    }
+
+    [Fact]
+    public void Healthy_fleet_uses_a_small_part_of_the_budget_and_no_figures_expire()
+    {
+        const int Seconds = 600;
+        var members = Run(Seconds, CreateFleet(EndpointState.Healthy)).SelectMany(cluster => cluster).ToList();
+
+        members.Sum(times => times.Count).Should().BeLessThanOrEqualTo(FleetLimits.IdleMetricsFetchesPerSecond * (Seconds + 1));
+        members.Max(times => times.Prepend(0).Zip(times.Append(Seconds), (from, to) => to - from).Max()).Should().BeLessThan(180);
+    }
+
+    [Fact]
+    public void Degradation_of_every_cluster_does_not_use_the_whole_budget() =>
+        Run(30, CreateFleet(EndpointState.Corrupt)).SelectMany(cluster => cluster).Sum(times => times.Count)
+            .Should().BeLessThanOrEqualTo(FleetLimits.DegradedMetricsFetchesPerSecond * 31);
+
+    [Fact]
+    public void Cluster_that_degrades_in_a_large_fleet_does_not_wait_behind_the_healthy_ones()
+    {
+        var fleet = CreateFleet(EndpointState.Healthy);
+        Run(10, fleet);
+
+        Run(16, [.. fleet[..^1], fleet[^1] with { State = CreateState(EndpointState.Slow) }])[^1].Should()
+            .AllSatisfy(times => times.Should().Equal(0, 5, 10, 15));
     }
 
     private static ClusterState CreateState(EndpointState last)
@@ -65,6 +90,8 @@ public sealed class SamplingBudgetTests
             Endpoints = [new(members[0], EndpointState.Healthy), new(members[1], EndpointState.Healthy), new(members[2], last)],
         };
     }
+
+    private Cluster[] CreateFleet(EndpointState last) => [.. Enumerable.Range(0, 333).Select(_ => CreateCluster(last))];
 
     /// <param name="last">The state of the last member. The first member is the leader.</param>
     private Cluster CreateCluster(EndpointState last)
