@@ -33,8 +33,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
     public static async Task<EtcdCluster> StartAsync(
         int members = 3, IReadOnlyList<string>? arguments = null, string scheme = "http", string? release = null)
     {
-        var root = Directory.Exists("/dev/shm") ? "/dev/shm" : Path.GetTempPath();
-        var data = Directory.CreateDirectory(Path.Combine(root, "etcd-probe-test-" + Guid.NewGuid().ToString("N"))).FullName;
+        var data = TestDataDirectory.Create().FullName;
         var cluster = new EtcdCluster(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), data);
         var ports = Enumerable.Range(0, members).Select(_ => (Client: Ports.Next(), Peer: Ports.Next())).ToList();
         var peerScheme = arguments?.Contains("--peer-cert-file") == true ? "https" : "http";

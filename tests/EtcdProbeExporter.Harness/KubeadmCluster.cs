@@ -6,8 +6,7 @@ internal sealed class KubeadmCluster : IAsyncDisposable
     private const int NodeCount = 3;
 
     private readonly List<IAsyncDisposable> _resources = [];
-    private readonly DirectoryInfo _directory = Directory.CreateDirectory(
-        Path.Combine(Directory.Exists("/dev/shm") ? "/dev/shm" : Path.GetTempPath(), "etcd-probe-test-" + Guid.NewGuid().ToString("N")));
+    private readonly DirectoryInfo _directory = TestDataDirectory.Create();
 
     private KubeadmCluster()
     {

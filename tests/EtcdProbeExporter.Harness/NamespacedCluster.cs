@@ -25,7 +25,7 @@ internal sealed class NamespacedCluster : IAsyncDisposable
     private readonly string _dataDirectory;
     private readonly List<RunningProcess> _members = [];
 
-    private NamespacedCluster() => _dataDirectory = Directory.CreateTempSubdirectory("etcd-probe-netns-").FullName;
+    private NamespacedCluster() => _dataDirectory = TestDataDirectory.Create().FullName;
 
     public IReadOnlyList<string> Endpoints => [.. Enumerable.Range(0, 3).Select(i => $"{GetClientAddress(i)}:2379")];
 

@@ -35,8 +35,11 @@ internal static class Ports
                     FileAccess.ReadWrite,
                     FileShare.None);
                 LockFiles.Add(lockFile);
-                using var listener = new TcpListener(IPAddress.Loopback, port);
-                listener.Start();
+
+                // The socket must not listen. A child that another test forks keeps it open until exec, which would block the caller's
+                // bind. Sockets that are only bound can share a port, because .NET sets SO_REUSEADDR (socket(7)).
+                using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+                socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
                 return port;
             }
             catch (Exception e) when (e is SocketException or IOException or UnauthorizedAccessException)
