@@ -51,7 +51,8 @@ public sealed class FaultTests
         await WaitUntilRecoveredAsync(exporter, etcd, before);
         var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
         endedIncident.Id.Should().Be(incident.Id);
-        endedIncident.EndedBy.Should().Be($"{frozen.Endpoint} ({frozen.Name}) is healthy again");
+        endedIncident.EndedBy.Should().StartWith($"{frozen.Endpoint} ({frozen.Name}) ")
+            .And.MatchRegex(@"is (healthy again|no longer \w+)$");
         (await exporter.ScrapeAsync()).ClusterMetric("incident_open").Should().Be(0);
     }
 

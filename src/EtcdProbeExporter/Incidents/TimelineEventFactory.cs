@@ -95,13 +95,19 @@ internal static class TimelineEventFactory
 
     // A recovery event has no duration. The time in the last state is shorter than the fault, which began before it was detected and may
     // have passed through several states.
-    private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, Diagnosis current) =>
-        current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
-            ? fault.Text
-            : current.IsDegraded(endpoint)
-            ? $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} completes its probes in time"
-            : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} is {endpoint.State.Label()}"
-                + (endpoint.IsHealthy && last is { Traits.IsNormal: false } ? " again" : "");
+    private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, Diagnosis current)
+    {
+        if (current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal)
+        {
+            return fault.Text;
+        }
+
+        var name = DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View);
+        var hasRecovered = endpoint.IsHealthy && last is { Traits.IsNormal: false };
+        return !current.IsDegraded(endpoint) ? $"{name} is {endpoint.State.Label()}{(hasRecovered ? " again" : "")}"
+            : hasRecovered ? $"{name} is no longer {last!.State.Label()}"
+            : $"{name} responds";
+    }
 
     /// <summary>Whether no probe of the endpoint has completed yet.</summary>
     private static bool HasNoResults(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
