@@ -108,7 +108,8 @@ internal static class ClusterFindings
                 foreach (var claim in splitBrain.StaleClaims)
                 {
                     var trueLeader = splitBrain.ActualLeader is { } leader
-                        ? $"{leader.Endpoint} ({leader.MemberName}) at term {leader.Term}"
+                        ? $"{leader.Endpoint} ({leader.MemberName}) at "
+                            + SplitBrainDetector.FormatSuccessorTerm(leader.Term, splitBrain.StaleClaims)
                         : view.Leader is { } agreedLeader ? $"{agreedLeader.Endpoint} ({agreedLeader.MemberName})" : "another member";
                     yield return Finding.CreateFault(
                         EndpointCauses.StaleLeader,

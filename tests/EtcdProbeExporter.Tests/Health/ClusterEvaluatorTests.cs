@@ -28,6 +28,16 @@ public sealed class ClusterEvaluatorTests : IDisposable
     }
 
     [Fact]
+    public void New_leader_that_still_reports_the_old_term_is_shown_without_it()
+    {
+        _sequence.Evaluate(1, (1, 1, 2, 270), (2, 2, 2, 270), (3, 2, 2, 270));
+        var state = _sequence.Evaluate(1, (1, 1, 2, 270), (2, 2, 2, 270), (3, 2, 2, 270));
+
+        ClusterFindings.Evaluate(state).Select(f => f.Text).Should()
+            .Contain("m1:2379 (m1) is a stale leader at term 2, and the cluster follows m2:2379 (m2) at a later term");
+    }
+
+    [Fact]
     public void Change_of_the_stale_leader_is_logged_again()
     {
         _sequence.EvaluateHungLeader(1, 2);

@@ -100,6 +100,13 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         return Status;
     }
 
+    /// <summary>
+    /// Formats the term of the leader that replaced the stale ones. A leader reports an earlier term until it applies its first entry, so
+    /// the number is shown only once it exceeds theirs.
+    /// </summary>
+    public static string FormatSuccessorTerm(ulong term, IEnumerable<LeaderClaim> staleClaims) =>
+        staleClaims.All(claim => claim.Term < term) ? $"term {term}" : "a later term";
+
     /// <summary>Returns true if there are several cluster IDs and each was seen again after the second one first appeared.</summary>
     private bool TrackClusterIds(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, Instant now)
     {
@@ -211,7 +218,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
 
         var names = string.Join(", ", stale.Select(c => $"{FormatClaimant(c)} at term {c.Term}"));
         var leaderName = leader is not null
-            ? $"{FormatClaimant(leader, view)} at term {leader.Term}"
+            ? $"{FormatClaimant(leader, view)} at {FormatSuccessorTerm(leader.Term, stale)}"
             : MemberNames.Format(view.Leader!, view.MemberList);
         return new SplitBrainStatus(
             SplitBrainState.StaleLeader,

@@ -94,7 +94,7 @@ public sealed class SplitBrainCommitTests : ConsensusSequence
             Evaluate(i, (1, 1, 7, 10), (2, 2, 7, 50), (3, 2, 7, 10));
         }
 
-        Detector.Status.Evidence.Should().Be("stale leader: m1 (m1:2379) at term 7; the cluster follows m2 (m2:2379) at term 7");
+        Detector.Status.Evidence.Should().Be("stale leader: m1 (m1:2379) at term 7; the cluster follows m2 (m2:2379) at a later term");
 
         for (var i = 3; i <= 8; i++)
         {
@@ -117,7 +117,7 @@ public sealed class SplitBrainCommitTests : ConsensusSequence
         Detector.Status.State.Should().Be(state);
         if (state == SplitBrainState.StaleLeader)
         {
-            Detector.Status.Evidence.Should().Be("stale leader: m2 (m2:2379) at term 7; the cluster follows m1 (m1:2379) at term 7");
+            Detector.Status.Evidence.Should().Be("stale leader: m2 (m2:2379) at term 7; the cluster follows m1 (m1:2379) at a later term");
         }
     }
 }
