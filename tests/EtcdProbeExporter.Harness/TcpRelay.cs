@@ -45,6 +45,9 @@ internal sealed class TcpRelay : IAsyncDisposable
     /// <summary>The delay added to each chunk in each direction, on both existing and new connections.</summary>
     public TimeSpan Delay { get; set; }
 
+    /// <summary>The process whose connections <see cref="Delay"/> applies to, or null to delay all. Set it only once.</summary>
+    public int? DelayedProcessId { get; set; }
+
     /// <summary>The bandwidth limit per connection and direction, or null for no limit.</summary>
     public int? BytesPerSecond { get; set; }
 
@@ -118,8 +121,12 @@ internal sealed class TcpRelay : IAsyncDisposable
 
             await member.ConnectAsync(IPAddress.Loopback, targetPort, cancellationToken);
             var (downstream, upstream) = (accepted.GetStream(), member.GetStream());
+            var sourcePort = ((IPEndPoint)accepted.Client.RemoteEndPoint!).Port;
+            var isFromDelayedProcess = new Lazy<bool>(() => DelayedProcessId is { } id && ProcessSockets.OwnsPort(id, sourcePort));
+            TimeSpan GetDelay() => DelayedProcessId is null || isFromDelayedProcess.Value ? Delay : TimeSpan.Zero;
             await Task.WhenAny(
-                PumpAsync(downstream, upstream, connectionLifetime.Token), PumpAsync(upstream, downstream, connectionLifetime.Token));
+                PumpAsync(downstream, upstream, GetDelay, connectionLifetime.Token),
+                PumpAsync(upstream, downstream, GetDelay, connectionLifetime.Token));
             await connectionLifetime.CancelAsync(); // One side has closed the connection.
         }
         catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
@@ -129,7 +136,7 @@ internal sealed class TcpRelay : IAsyncDisposable
     }
 
     // Each chunk is queued with its own due time, so the delay does not reduce bandwidth.
-    private async Task PumpAsync(NetworkStream from, NetworkStream to, CancellationToken cancellationToken)
+    private async Task PumpAsync(NetworkStream from, NetworkStream to, Func<TimeSpan> getDelay, CancellationToken cancellationToken)
     {
         var queue = Channel.CreateUnbounded<(byte[] Chunk, long Due)>();
         var writing = WriteAsync(queue.Reader, to, cancellationToken);
@@ -141,7 +148,7 @@ internal sealed class TcpRelay : IAsyncDisposable
             {
                 if (!_isDropping)
                 {
-                    queue.Writer.TryWrite((buffer[..read], Environment.TickCount64 + (long)Delay.TotalMilliseconds));
+                    queue.Writer.TryWrite((buffer[..read], Environment.TickCount64 + (long)getDelay().TotalMilliseconds));
                 }
 
                 if (BytesPerSecond is { } rate)
