@@ -4,6 +4,7 @@
 #   ./eng/fault-injection.sh --seed S --trial K [--etcd DIR...]     replay one trial
 #   ./eng/fault-injection.sh --remediation ...                      repair faults only by following the exporter's first step
 #   ./eng/fault-injection.sh --agreement --seed S                   compare the views with the alerts, once for each fault
+#   ./eng/fault-injection.sh --degradation ...                      check the diagnosis of slow disks, links, CPUs and overload
 #   ./eng/fault-injection.sh --list                                 list the faults
 #   ./eng/fault-injection.sh --write                                update docs/accuracy.md from artifacts/fault-injection
 # Exit codes: 0 if all trials passed, 1 if a trial failed, 2 for invalid arguments.
@@ -14,13 +15,14 @@ set -euo pipefail
 expects=
 for argument; do
   case $argument in
-    --minutes | --seed | --trial | --units) expects=number ;;
-    --etcd | --faults | --write | --list | --quick | --no-alerts | --no-heavy | --results | --remediation | --agreement) expects= ;;
+    --minutes | --seed | --trial | --trials | --fault-seconds | --units) expects=number ;;
+    --etcd | --faults | --write | --list | --quick | --no-alerts | --no-heavy | --results) expects= ;;
+    --remediation | --agreement | --degradation) expects= ;;
     -*) printf "error: unknown argument '%s'\n" "$argument" >&2; exit 2 ;;
     *) [ -z "$expects" ] || [[ $argument =~ ^[0-9]+$ ]] || { printf "error: '%s' is not a number\n" "$argument" >&2; exit 2; }; expects= ;;
   esac
 done
-[ $# -gt 0 ] || { sed -n '2,9s/^# //p' "$0" >&2; exit 2; }
+[ $# -gt 0 ] || { sed -n '2,10s/^# //p' "$0" >&2; exit 2; }
 
 require_dotnet
 runner=$root/tests/EtcdProbeExporter.FaultInjection/bin/Release/net10.0/EtcdProbeExporter.FaultInjection.dll

@@ -18,10 +18,13 @@ internal sealed record FaultInjectionOptions
         usage: ./eng/fault-injection.sh --minutes N --seed S [OPTION...]   run trials for N minutes
                ./eng/fault-injection.sh --trial K --seed S [OPTION...]     replay trial K of seed S
                ./eng/fault-injection.sh --agreement --seed S [OPTION...]   compare the views with the alerts, once for each fault
+               ./eng/fault-injection.sh --degradation --minutes N --seed S  check the diagnosis of slow disks, links, CPUs and overload
                ./eng/fault-injection.sh --write    regenerate the figures in docs/accuracy.md from artifacts/fault-injection
                ./eng/fault-injection.sh --list     list the faults and any missing prerequisites
 
           --remediation      run the automated remediation test, which follows the exporter's first step to repair each fault
+          --trials N         stop after N trials; can replace --minutes
+          --fault-seconds N  with --degradation, hold each fault for N seconds instead of 90; such trials are not published
           --etcd DIR...      directories with etcd and etcdctl, or their parent directories (as in ETCD_RELEASES)
           --faults NAME,...  inject only these faults
           --quick            skip faults that take minutes or need the whole machine
@@ -32,6 +35,9 @@ internal sealed record FaultInjectionOptions
         """;
 
     public int Minutes { get; private init; }
+
+    /// <summary>The maximum number of trials, or null for no limit.</summary>
+    public int? TrialCount { get; private init; }
 
     public int Seed { get; private init; }
 
@@ -63,7 +69,16 @@ internal sealed record FaultInjectionOptions
     /// <summary>Whether to inject each fault once, alone, and check that the views agree with the alerts.</summary>
     public bool IsAgreement { get; private init; }
 
-    public bool RunsTrials => Minutes > 0 || TrialNumber is not null || IsAgreement;
+    /// <summary>Whether to run the degradation trials.</summary>
+    public bool IsDegradation { get; private init; }
+
+    /// <summary>How long a degradation lasts, or null for the default.</summary>
+    public int? FaultSeconds { get; private init; }
+
+    /// <summary>Whether to run a series of random trials.</summary>
+    public bool RunsSeries => Minutes > 0 || TrialCount is not null;
+
+    public bool RunsTrials => RunsSeries || TrialNumber is not null || IsAgreement;
 
     public bool WritesReport { get; private init; }
 
@@ -76,6 +91,8 @@ internal sealed record FaultInjectionOptions
     public string GeneratorArguments => string.Concat(
         Faults.Count > 0 ? $" --faults '{string.Join(',', Faults)}'" : "",
         IsAgreement ? " --agreement" : "",
+        IsDegradation ? " --degradation" : "",
+        FaultSeconds is { } seconds ? FormattableString.Invariant($" --fault-seconds {seconds}") : "",
         IsQuick ? " --quick" : "",
         SkipsHeavyFaults ? " --no-heavy" : "",
         IsAlertingEnabled ? "" : " --no-alerts");
@@ -109,6 +126,14 @@ internal sealed record FaultInjectionOptions
                     break;
                 case "--trial" when ParseNumber(value) is >= 0 and var trialNumber:
                     options = options with { TrialNumber = trialNumber };
+                    i++;
+                    break;
+                case "--trials" when ParseNumber(value) is > 0 and var trialCount:
+                    options = options with { TrialCount = trialCount };
+                    i++;
+                    break;
+                case "--fault-seconds" when ParseNumber(value) is > 0 and <= 600 and var seconds:
+                    options = options with { FaultSeconds = seconds };
                     i++;
                     break;
                 case "--units" when ParseNumber(value) is >= MinUnits and <= 99 and var units:
@@ -151,13 +176,17 @@ internal sealed record FaultInjectionOptions
                 case "--agreement":
                     options = options with { IsAgreement = true };
                     break;
+                case "--degradation":
+                    options = options with { IsDegradation = true };
+                    break;
                 case "--write":
                     options = options with { WritesReport = true };
                     break;
                 case "--list":
                     options = options with { ListsFaults = true };
                     break;
-                case "--minutes" or "--seed" or "--trial" or "--units" or "--etcd" or "--faults" or "--results":
+                case "--minutes" or "--seed" or "--trial" or "--trials" or "--fault-seconds" or "--units" or "--etcd" or "--faults"
+                    or "--results":
                     return (null, value is null ? $"{flag} requires a value" : $"{flag}: invalid value '{value}'");
                 default:
                     return (null, $"unknown argument '{flag}'");
@@ -167,6 +196,11 @@ internal sealed record FaultInjectionOptions
         return options.RunsTrials && !hasSeed ? (null, "--seed is required")
             : options.IsAgreement && (hasMinutes || options.IsRemediation || !options.IsAlertingEnabled)
                 ? (null, "--agreement cannot be combined with --minutes, --remediation or --no-alerts")
+            : options.IsDegradation && (options.IsRemediation || options.IsAgreement)
+                ? (null, "--degradation cannot be combined with --remediation or --agreement")
+            : options.FaultSeconds is not null && !options.IsDegradation ? (null, "--fault-seconds requires --degradation")
+            : options.TrialCount is not null && (options.TrialNumber is not null || options.IsAgreement)
+                ? (null, "--trials cannot be combined with --trial or --agreement")
             : hasMinutes && options.TrialNumber is not null ? (null, "--minutes and --trial are mutually exclusive")
             : !options.RunsTrials && !options.WritesReport && !options.ListsFaults ? (null, "--minutes or --trial is required")
             : (options, null);

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.FaultInjection;
+using EtcdProbeExporter.FaultInjection.Degradation;
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Faults;
 using EtcdProbeExporter.FaultInjection.Reports;
@@ -15,13 +16,21 @@ var etcdReleases = Environment.GetEnvironmentVariable("ETCD_RELEASES") ?? "";
 options = options with { EtcdReleasesVariable = etcdReleases };
 Environment.SetEnvironmentVariable(
     "ETCD_RELEASES", string.Join(':', new[] { etcdReleases }.Where(n => !string.IsNullOrEmpty(n)).Concat(options.EtcdDirectories)));
-if (options.Faults.FirstOrDefault(f => RemediationFaults.All.All(a => a.Name != f)) is { } unknown)
+var knownFaults = options.IsDegradation ? DegradationKinds.All.Select(k => k.Name) : RemediationFaults.All.Select(f => f.Name);
+if (options.Faults.Except(knownFaults).FirstOrDefault() is { } unknown)
 {
     await Console.Error.WriteLineAsync($"error: --faults: unknown fault '{unknown}'; use --list to see the available faults");
     return 2;
 }
 
-if (options.ListsFaults)
+if (options.ListsFaults && options.IsDegradation)
+{
+    foreach (var kind in DegradationKinds.All)
+    {
+        Console.WriteLine($"{kind.Name,-40} {kind.SkipReason}");
+    }
+}
+else if (options.ListsFaults)
 {
     foreach (var fault in options.IsRemediation ? RemediationFaults.All : FaultCatalog.All)
     {
@@ -30,22 +39,26 @@ if (options.ListsFaults)
 }
 
 // A run with faults that need the whole machine locks out other runs.
-var needsMachine = !options.SkipsHeavyFaults && !options.IsQuick
+var needsMachine = !options.SkipsHeavyFaults && !options.IsQuick && !options.IsDegradation
     && FaultCatalog.All.Any(f => f.IsHeavy && (options.Faults.Count == 0 || options.Faults.Contains(f.Name)));
-using var machineLock = options.Minutes > 0 ? HostLock.TryAcquire("machine", isExclusive: needsMachine) : null;
-if (options.Minutes > 0 && machineLock is null)
+using var machineLock = options.RunsSeries ? HostLock.TryAcquire("machine", isExclusive: needsMachine) : null;
+if (options.RunsSeries && machineLock is null)
 {
     await Console.Error.WriteLineAsync("error: another fault-injection run is active; to run two at once, start both with --no-heavy");
     return 2;
 }
 
 var passed = !options.RunsTrials
-    || await (options.IsRemediation ? RemediationRunner.RunAsync(options) : FaultInjectionRunner.RunAsync(options));
+    || await (options.IsDegradation ? DegradationRunner.RunAsync(options)
+        : options.IsRemediation ? RemediationRunner.RunAsync(options)
+        : FaultInjectionRunner.RunAsync(options));
 if (options.WritesReport)
 {
     var store = new ResultStore(options.ResultsDirectory);
-    var figures = AccuracyReport.Format(store.ReadTrials(), store.ReadRemediationTrials(), store.CountInconclusiveTrials());
-    if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.FilePath), figures, out var page, out var problem))
+    var (figures, block) = options.IsDegradation
+        ? (DegradationReport.Format(store.ReadDegradationTrials()), DegradationReport.BlockName)
+        : (AccuracyReport.Format(store.ReadTrials(), store.ReadRemediationTrials(), store.CountInconclusiveTrials()), null);
+    if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.FilePath), figures, out var page, out var problem, block))
     {
         await Console.Error.WriteLineAsync($"error: --write: {problem}");
         return 2;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace EtcdProbeExporter.FaultInjection;
 
-/// <summary>Starts trials, as many at a time as the concurrency budget allows, until the requested time has elapsed.</summary>
+/// <summary>Starts trials, as many at a time as the concurrency budget allows, until the time or trial limit is reached.</summary>
 internal static class TrialScheduler
 {
     /// <summary>The p90 duration of a trial. Only the first trial may start when less than this time remains.</summary>
@@ -14,13 +14,17 @@ internal static class TrialScheduler
     /// <summary>Runs trials and waits for all of them to finish.</summary>
     /// <param name="options">The duration of the run and the concurrency budget.</param>
     /// <param name="createTrial">Maps a trial number to the trial's cost and the function that runs it.</param>
-    public static async Task RunAsync(FaultInjectionOptions options, Func<int, (int Cost, Func<Task> RunAsync)> createTrial)
+    /// <param name="trialDuration">The duration of a trial, or null for <see cref="TypicalTrialDuration"/>.</param>
+    public static async Task RunAsync(
+        FaultInjectionOptions options, Func<int, (int Cost, Func<Task> RunAsync)> createTrial, TimeSpan? trialDuration = null)
     {
         using var budget = new WeightedSemaphore(options.Units);
         var running = new List<Task>();
         var stopwatch = Stopwatch.StartNew();
-        var latestStart = TimeSpan.FromMinutes(options.Minutes) - TypicalTrialDuration;
-        for (var number = 0; number == 0 || stopwatch.Elapsed < latestStart; number++)
+        var latestStart = options.Minutes > 0
+            ? TimeSpan.FromMinutes(options.Minutes) - (trialDuration ?? TypicalTrialDuration)
+            : TimeSpan.MaxValue;
+        for (var number = 0; number != options.TrialCount && (number == 0 || stopwatch.Elapsed < latestStart); number++)
         {
             var (cost, runAsync) = createTrial(number);
             cost = Math.Min(cost, options.Units); // A trial that exceeds the budget runs alone.

@@ -38,7 +38,7 @@ internal static class DegradationFaults
         },
         Create("open files nearly exhausted", LeakConnectionsAsync) with
         {
-            PrepareAsync = LimitOpenFilesAsync,
+            PrepareAsync = context => LimitOpenFilesAsync(context.Cluster, context.Cluster.Members[0]),
             RequiredTools = ["prlimit"],
             Alerts = new([], [], ["EtcdOpenFilesHigh"]),
         },
@@ -102,13 +102,13 @@ internal static class DegradationFaults
         return AddLoad(context, load, repair);
     }
 
-    private static async Task LimitOpenFilesAsync(FaultContext context)
+    /// <summary>Restarts a member with a limit of 1,024 open files.</summary>
+    public static async Task LimitOpenFilesAsync(TrialCluster cluster, EtcdMember member)
     {
-        var member = context.Cluster.Members[0];
         member.OpenFileLimit = 1024;
         await member.KillAsync();
         member.Start();
-        await context.Cluster.RetryEtcdctlAsync(["endpoint", "health"]);
+        await cluster.RetryEtcdctlAsync(["endpoint", "health"]);
     }
 
     // The member accepts 874 clients, so the exporter and check can still connect.

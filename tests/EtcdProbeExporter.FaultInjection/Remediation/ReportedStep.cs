@@ -54,6 +54,9 @@ internal sealed record ReportedStep(string Action, string Target, string? Endpoi
 /// <param name="Step">The first step, or null if there is nothing to do.</param>
 internal sealed record ReportedAdvice(string Summary, ReportedStep? Step)
 {
+    /// <summary>The headline of the status page, or an empty string if there is none.</summary>
+    public string Headline { get; init; } = "";
+
     /// <summary>Parses the advice for the first cluster.</summary>
     /// <param name="status">The response from <c>/api/v1/status</c>.</param>
     /// <exception cref="JsonException">The response has no first_step field.</exception>
@@ -78,7 +81,10 @@ internal sealed record ReportedAdvice(string Summary, ReportedStep? Step)
                 : [],
             Text = GetString(step, "text"),
             Cause = GetString(step, "cause"),
-        });
+        })
+        {
+            Headline = GetString(cluster, "headline"),
+        };
     }
 
     private static string GetString(JsonElement element, string name) =>

@@ -46,12 +46,16 @@ internal static class AccuracyReport
             + "the default interval and timeout.";
     }
 
-    /// <summary>Replaces the text between the markers. Fails if there are no figures or a marker is missing.</summary>
+    /// <summary>
+    /// Replaces the text between the markers of the named block, or between the default markers. Fails if there are no figures or a marker
+    /// is missing.
+    /// </summary>
     public static bool TryUpdate(
-        string page, string figures, [NotNullWhen(true)] out string? updated, [NotNullWhen(false)] out string? error)
+        string page, string figures, [NotNullWhen(true)] out string? updated, [NotNullWhen(false)] out string? error, string? block = null)
     {
-        var begin = page.IndexOf(BeginMarker, StringComparison.Ordinal);
-        var end = page.IndexOf(EndMarker, StringComparison.Ordinal);
+        var (beginMarker, endMarker) = block is null ? (BeginMarker, EndMarker) : ($"<!-- {block}:begin -->", $"<!-- {block}:end -->");
+        var begin = page.IndexOf(beginMarker, StringComparison.Ordinal);
+        var end = page.IndexOf(endMarker, StringComparison.Ordinal);
         if (figures.Length == 0)
         {
             (updated, error) = (null, "no first attempts in the results directory; run trials with --minutes first");
@@ -60,11 +64,11 @@ internal static class AccuracyReport
 
         if (begin < 0 || end < begin)
         {
-            (updated, error) = (null, $"docs/accuracy.md must contain {BeginMarker} followed by {EndMarker}");
+            (updated, error) = (null, $"docs/accuracy.md must contain {beginMarker} followed by {endMarker}");
             return false;
         }
 
-        (updated, error) = ($"{page[..begin]}{BeginMarker}\n{figures}\n{page[end..]}", null);
+        (updated, error) = ($"{page[..begin]}{beginMarker}\n{figures}\n{page[end..]}", null);
         return true;
     }
 
@@ -93,7 +97,7 @@ internal static class AccuracyReport
     private static bool UsesDefaults(double intervalSeconds, double timeoutSeconds) =>
         intervalSeconds == TrialPlan.DefaultInterval.TotalSeconds && timeoutSeconds == TrialPlan.DefaultTimeout.TotalSeconds;
 
-    private static string FormatScope(IEnumerable<string> revisions, IEnumerable<string> releases) =>
+    public static string FormatScope(IEnumerable<string> revisions, IEnumerable<string> releases) =>
         $"at revision {string.Join(", ", revisions.Distinct().Select(r => $"`{r}`"))} on etcd "
             + string.Join(", ", releases.Select(r => r.Split('-')[0]).Distinct().Order(StringComparer.Ordinal));
 }

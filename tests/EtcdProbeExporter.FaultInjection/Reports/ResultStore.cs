@@ -2,6 +2,7 @@ using System.Collections;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using EtcdProbeExporter.FaultInjection.Degradation;
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Trials;
 using EtcdProbeExporter.Tests;
@@ -23,7 +24,7 @@ internal sealed class ResultStore(string? directory)
 
     /// <summary>Returns the path of a new results file.</summary>
     /// <param name="seed">The seed of the run.</param>
-    /// <param name="kind">"run" or "remediation".</param>
+    /// <param name="kind">"run", "remediation" or "degradation".</param>
     public string CreateFilePath(int seed, string kind = "run") =>
         Path.Combine(
             DirectoryPath,
@@ -42,6 +43,13 @@ internal sealed class ResultStore(string? directory)
     /// <summary>Reads the first attempts of all remediation trials.</summary>
     public IReadOnlyList<RemediationResult> ReadRemediationTrials() =>
         SelectFirstAttempts(Deserialize<RemediationResult>(ReadLines("remediation")));
+
+    /// <summary>Reads the first attempts of all degradation trials, including inconclusive ones.</summary>
+    public IReadOnlyList<DegradationResult> ReadDegradationTrials() =>
+    [
+        .. Deserialize<DegradationResult>(ReadLines("degradation")).Where(r => !r.IsReplay).OrderBy(r => r.StartedAt)
+            .DistinctBy(r => GetTrialKey(r.Seed, r.TrialNumber, [r.Kind], [r.Release])),
+    ];
 
     /// <summary>Counts the trials of both kinds, other than replays, that produced no result.</summary>
     public int CountInconclusiveTrials() =>
