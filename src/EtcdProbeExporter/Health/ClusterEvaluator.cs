@@ -22,6 +22,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
 
     private readonly EndpointHealthEvaluator _endpointEvaluator = new(stallGracePeriod ?? StallGracePeriod.Max);
     private readonly SplitBrainDetector _splitBrain = new(claimRetention);
+    private readonly SharedIdDetector _sharedIds = new();
     private readonly LeadershipTracker _leadership = new();
     private readonly ConsistencyChecker _consistency = new();
     private readonly Lock _lock = new(); // Probes report to the consistency checker concurrently.
@@ -37,7 +38,8 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private Instant? _leaderlessSince;
 
     /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
-    public bool NeedsStatusRefresh => _splitBrain.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
+    public bool NeedsStatusRefresh =>
+        _splitBrain.NeedsStatusRefresh || _sharedIds.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
 
     /// <summary>Whether a consistency violation, confirmed or suspected, is waiting for an evaluation.</summary>
     public bool HasPendingViolations
@@ -58,6 +60,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
 
         _endpointHealth = _endpointEvaluator.Evaluate(_endpointHealth, probes, now);
         var memberEndpoints = _endpointHealth.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
+        _sharedIds.Update(memberEndpoints);
         var view = ClearToleranceIfLeaderless(CreateView(memberEndpoints, probes.IsWritable), now);
         UpdateMemberList(view.MemberList, memberEndpoints);
 
@@ -66,7 +69,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         RecordRestore(consistency.Restore, probes.TakenAtUtc);
         RecordViolations(consistency, probes.TakenAtUtc, now);
 
-        var splitBrain = _splitBrain.Evaluate(memberEndpoints, view, now);
+        var splitBrain = _splitBrain.Evaluate(memberEndpoints, view, now, _sharedIds.ConfirmedEndpoints);
         var leadershipChanges = _leadership.Update(view, now, probes.TakenAtUtc);
         return new ClusterState(probes, _endpointHealth, view, splitBrain)
         {
@@ -143,6 +146,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             SupersededMemberLists = _supersededLists,
             UpToDateEndpoints = _endpointsWithCurrentList,
             ClaimedSince = _splitBrain.ClaimedSince,
+            EndpointsWithSharedId = _sharedIds.SuspectedEndpoints,
             IsWritable = isWritable,
         });
 

@@ -151,7 +151,7 @@ internal sealed record ClusterView
             Voters = voters,
             LearnerCount = list?.Count(m => m.IsLearner),
             FailureTolerance = GetFailureTolerance(voters, hasEffectiveLeader, context.IsWritable),
-            Mismatch = MemberMismatch.Create(endpoints, mainClusterId, list, voters),
+            Mismatch = MemberMismatch.Create(endpoints, mainClusterId, list, voters, context.EndpointsWithSharedId),
         };
     }
 

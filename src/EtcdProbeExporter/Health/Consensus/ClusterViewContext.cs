@@ -33,6 +33,9 @@ internal sealed record ClusterViewContext
     /// </summary>
     public IReadOnlyDictionary<ulong, Instant> ClaimedSince { get; init; } = new Dictionary<ulong, Instant>();
 
+    /// <summary>See <see cref="SharedIdDetector.SuspectedEndpoints"/>.</summary>
+    public IReadOnlySet<string> EndpointsWithSharedId { get; init; } = new HashSet<string>();
+
     /// <summary>Whether writes are acknowledged, or null if that is unknown.</summary>
     public bool? IsWritable { get; init; }
 }

@@ -40,8 +40,10 @@ internal sealed record MemberMismatch
     ];
 
     /// <summary>Compares the endpoints with the member list.</summary>
+    /// <param name="withSharedId">The endpoints whose equal member IDs do not show that they are the same member.</param>
     public static MemberMismatch Create(
-        IReadOnlyList<EndpointHealth> endpoints, ulong? mainClusterId, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
+        IReadOnlyList<EndpointHealth> endpoints, ulong? mainClusterId, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters,
+        IReadOnlySet<string>? withSharedId = null)
     {
         var responding = endpoints.Where(e => e.Metadata is not null).ToList();
         var mainEndpoints = responding.Where(e => e.Metadata!.ClusterId == mainClusterId).ToList();
@@ -50,8 +52,9 @@ internal sealed record MemberMismatch
             ForeignCluster = [.. responding.Where(e => e.Metadata!.ClusterId != mainClusterId).Select(e => e.Label)],
             DuplicateMember =
             [
-                .. mainEndpoints.Where(e => e.Probes.Kind != EndpointKind.Gateway)
+                .. mainEndpoints.Where(e => e.Probes.Kind != EndpointKind.Gateway && withSharedId?.Contains(e.Label) != true)
                     .GroupBy(e => e.Metadata!.MemberId)
+                    .Where(HaveSameMemberList)
                     .SelectMany(g => g.Skip(1))
                     .Select(e => e.Label),
             ],
@@ -66,6 +69,10 @@ internal sealed record MemberMismatch
             LearnerDisagrees = [.. mainEndpoints.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
         };
     }
+
+    // One member reports the same list at each of its addresses. Separate clusters usually differ in their client URLs.
+    private static bool HaveSameMemberList(IEnumerable<EndpointHealth> endpoints) =>
+        endpoints.Select(e => e.Probes.Members).OfType<IReadOnlyList<ClusterMember>>().Distinct(MemberListComparer.Instance).Count() <= 1;
 
     // A removed member shuts down within seconds, so use the ID of the member that last responded at the endpoint.
     private static bool IsMissingFromList(EndpointHealth endpoint, ulong? mainClusterId, IReadOnlyList<ClusterMember> list) =>

@@ -29,7 +29,8 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// leadership between samples, at terms that are never reported. Each alternation would require one such leader change.</para>
 /// <list type="bullet">
 /// <item><c>confirmed</c>: several cluster IDs are each seen again after the second ID first appeared, two claimants in the highest term
-/// commit as described above, or a linearizable read missed an acknowledged write.</item>
+/// commit as described above, separate clusters share their IDs (<see cref="SharedIdDetector"/>), or a linearizable read missed an
+/// acknowledged write.</item>
 /// <item><c>suspected</c>: two claimants share a term for <see cref="MinSuspicionDuration"/> and no quorum resolves the conflict, or their
 /// terms differ and the one that the cluster does not follow keeps committing.</item>
 /// <item><c>stale_leader</c>: overlapping claims are seen twice and the terms or a quorum identify the stale one, or one member claims
@@ -78,7 +79,9 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         _secondClusterSince = null;
     }
 
-    public SplitBrainStatus Evaluate(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, Instant now)
+    /// <param name="withSharedId">See <see cref="SharedIdDetector.ConfirmedEndpoints"/>.</param>
+    public SplitBrainStatus Evaluate(
+        IReadOnlyList<EndpointHealth> endpoints, ClusterView view, Instant now, IReadOnlyList<string>? withSharedId = null)
     {
         _claims.Update(view, now);
         var hasMultipleClusters = TrackClusterIds(endpoints, view, now);
@@ -86,7 +89,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         var contradicted = TrackContradiction(claimant, view, now);
         NeedsStatusRefresh = _claims.Spans.Count > 1 || view.ClusterIds.Count > 1 || claimant is not null;
 
-        var found = DetectConfirmed(view, now, hasMultipleClusters) ?? DetectSuspected(view, now)
+        var found = DetectConfirmed(view, now, hasMultipleClusters, withSharedId ?? []) ?? DetectSuspected(view, now)
             ?? DetectStaleLeader(view, now, contradicted);
         if (found is null)
         {
@@ -146,12 +149,19 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         return now - known.Since >= MinContradictionDuration && claimant.LatestSample.SentAt > known.Since ? claimant : null;
     }
 
-    private SplitBrainStatus? DetectConfirmed(ClusterView view, Instant now, bool hasMultipleClusters)
+    private SplitBrainStatus? DetectConfirmed(ClusterView view, Instant now, bool hasMultipleClusters, IReadOnlyList<string> withSharedId)
     {
         if (hasMultipleClusters)
         {
             var ids = string.Join(", ", view.ClusterIds.Select(EtcdId.Format));
             return Confirmed($"the endpoints of one configured cluster report {view.ClusterIds.Count} cluster IDs: {ids}");
+        }
+
+        if (withSharedId.Count > 0)
+        {
+            return Confirmed(
+                $"{string.Join(", ", withSharedId)} report the same cluster and member IDs but different raft logs. "
+                    + "They are separate clusters, likely started with the same peer URL");
         }
 
         if (_violation is { } violation && now - violation.At < ViolationRetention)
