@@ -3,6 +3,9 @@ namespace EtcdProbeExporter.Configuration;
 /// <summary>The probe settings of one cluster.</summary>
 internal sealed record ProbeConfiguration
 {
+    /// <summary>The default of etcd's <c>--election-timeout</c>.</summary>
+    public static readonly TimeSpan DefaultElectionTimeout = TimeSpan.FromSeconds(1);
+
     private const double MaxConnectFraction = 0.8;
 
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(5);
@@ -38,6 +41,9 @@ internal sealed record ProbeConfiguration
 
     /// <summary>How often to compare the members' hashes, or zero to disable the comparison.</summary>
     public TimeSpan HashCheckInterval { get; init; }
+
+    /// <summary>The election timeout of the cluster's members, which etcd's API does not report.</summary>
+    public TimeSpan ElectionTimeout { get; init; } = DefaultElectionTimeout;
 }
 
 /// <summary>How the exporter tests whether a cluster accepts writes.</summary>

@@ -69,6 +69,13 @@ internal static class ProbeSettings
             + "authentication is enabled.",
         probe => probe.HashCheckInterval, (probe, time) => probe with { HashCheckInterval = time });
 
+    /// <summary>The maximum is etcd's own (server/embed/config.go, maxElectionMs).</summary>
+    public static readonly Setting ElectionTimeout = Group.Add(
+        "probe.election_timeout", ValueParsers.Duration.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(50)),
+        "The value of etcd's --election-timeout, which is 5s on k3s and RKE2. A higher value makes the exporter wait longer before it "
+            + "considers an election overdue, a member without peer traffic hung, or two leaders a split brain.",
+        probe => probe.ElectionTimeout, (probe, time) => probe with { ElectionTimeout = time });
+
     private const int MaxTimeoutInIntervals = 10;
 
     /// <summary>Validates the timeout against the interval.</summary>

@@ -14,14 +14,14 @@ namespace EtcdProbeExporter.Health;
 /// </summary>
 /// <param name="claimRetention">See <see cref="SplitBrainDetector"/>.</param>
 /// <param name="stallGracePeriod">See <see cref="EndpointHealthEvaluator"/>. If null, the maximum grace period is used.</param>
-internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod? stallGracePeriod = null)
+/// <param name="raftTiming">If null, etcd's default election timeout is assumed.</param>
+internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod? stallGracePeriod = null, RaftTiming? raftTiming = null)
 {
     private const int MaxRetained = 5;
 
-    private static readonly TimeSpan MaxElectionDuration = TimeSpan.FromSeconds(10);
-
+    private readonly TimeSpan _maxElectionDuration = (raftTiming ?? RaftTiming.Default).MaxElectionDuration;
     private readonly EndpointHealthEvaluator _endpointEvaluator = new(stallGracePeriod ?? StallGracePeriod.Max);
-    private readonly SplitBrainDetector _splitBrain = new(claimRetention);
+    private readonly SplitBrainDetector _splitBrain = new(claimRetention, raftTiming);
     private readonly SharedIdDetector _sharedIds = new();
     private readonly LeadershipTracker _leadership = new();
     private readonly ConsistencyChecker _consistency = new();
@@ -163,7 +163,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         }
 
         _leaderlessSince ??= now;
-        var isElectionOverdue = now - _leaderlessSince.Value >= MaxElectionDuration;
+        var isElectionOverdue = now - _leaderlessSince.Value >= _maxElectionDuration;
         return isElectionOverdue && view.FailureTolerance is { } tolerance && tolerance >= 0 ? view with { FailureTolerance = null } : view;
     }
 

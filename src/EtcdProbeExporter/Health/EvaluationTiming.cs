@@ -15,5 +15,7 @@ internal sealed class EvaluationTiming(ProbeConfiguration probe)
     /// <summary>How long a leadership claim is kept without being seen again. See <see cref="SplitBrainDetector"/>.</summary>
     public TimeSpan ClaimRetention => probe.Interval + probe.Timeout;
 
+    public RaftTiming Raft => new(probe.ElectionTimeout);
+
     public StallGracePeriod GracePeriod => StallGracePeriod.Create(probe.Interval, probe.Timeout);
 }

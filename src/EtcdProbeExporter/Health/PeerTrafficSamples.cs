@@ -18,19 +18,11 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How long a peer must send nothing to be considered down. Followers respond to every heartbeat, ten times per second by default.
-    /// </summary>
-    private static readonly TimeSpan PeerTimeout = TimeSpan.FromSeconds(1.8);
-
-    /// <summary>
-    /// The same limit while there is no leader. Members then send only vote requests, each time their election timeout expires.
-    /// </summary>
-    private static readonly TimeSpan LeaderlessPeerTimeout = TimeSpan.FromSeconds(3.6);
-
-    /// <summary>
     /// A member that is shutting down rejects clients before it disconnects from its peers, so traffic in this period is ignored.
     /// </summary>
     private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(4);
+
+    public RaftTiming Timing { get; init; } = RaftTiming.Default;
 
     /// <summary>
     /// Returns the member whose traffic shows whether the unresponsive members are alive, preferably the leader. Returns null if all
@@ -42,10 +34,14 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
             .MaxBy(probes => probes.Status!.ClaimsLeadership);
 
     /// <summary>Selects the latest samples of the reporter. Returns null if they are outdated or the latest fetch failed.</summary>
-    public static PeerTrafficSamples? From(MemberMetricsHistory history, Instant now) =>
+    public static PeerTrafficSamples? From(MemberMetricsHistory history, RaftTiming timing, Instant now) =>
         history is { Error: null, Latest: { } latest } && now - latest.RequestedAt <= MaxAge
-            ? new([.. history.GetNewestFirst(SampleInterval).TakeWhile(sample => sample.Status is not null).Take(MaxSamples).Reverse()
+            ? new([.. history.GetNewestFirst(GetSpacing(timing, latest.Status?.Leader ?? 0))
+                .TakeWhile(sample => sample.Status is not null).Take(MaxSamples).Reverse()
                 .Select(s => new PeerTrafficSample(s.RequestedAt, s.Status!.MemberId, s.Status.Leader, s.ReceivedFromPeers))])
+            {
+                Timing = timing,
+            }
             : null;
 
     /// <summary>
@@ -73,9 +69,18 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
         }
 
         var hasEarlierTraffic = receivedBytes > first.ReceivedBytes.GetValueOrDefault(id);
-        var timeout = last.Leader == 0 ? LeaderlessPeerTimeout : PeerTimeout;
+
+        // Vote requests are sparse, so without a leader the peer must send nothing for two spacings. Samples may be slightly early.
+        var timeout = GetSpacing(Timing, last.Leader) * (last.Leader == 0 ? 1.8 : 0.9);
         return hasEarlierTraffic || last.SampledAt - first.SampledAt < timeout ? null : false;
     }
+
+    /// <summary>
+    /// Returns a time within which a running peer sends something. The leader and its followers exchange heartbeats. Without a leader,
+    /// members send only vote requests, each time their election timeout expires.
+    /// </summary>
+    private static TimeSpan GetSpacing(RaftTiming timing, ulong leader) =>
+        (leader == 0 ? timing.MaxElectionDelay : 2 * timing.MaxHeartbeatInterval).AtLeast(SampleInterval);
 }
 
 /// <summary>The bytes that a member has received from each peer (<c>etcd_network_peer_received_bytes_total</c>).</summary>

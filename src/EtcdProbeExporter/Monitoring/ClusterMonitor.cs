@@ -62,7 +62,7 @@ internal sealed partial class ClusterMonitor : IDisposable
         _timing = new EvaluationTiming(cluster.Probe);
         _pauseGate = new PauseGate(_time, cluster.Pauses);
         _steadyStateGate = new SteadyStateGate(cluster.Limits.SteadyEvaluations, cluster.Probe.Interval);
-        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod);
+        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft);
         _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
         _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
         _sampler = new MemberMetricsSampler(cluster);

@@ -134,7 +134,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     public ClusterState Attach(ClusterState state, Instant now) => state with
     {
         PeerTraffic = PeerTrafficSamples.FindReporter(state.Endpoints) is { } reporter
-            ? PeerTrafficSamples.From(cluster.MemberMetrics.Get(reporter.Address.Label), now)
+            ? PeerTrafficSamples.From(cluster.MemberMetrics.Get(reporter.Address.Label), new RaftTiming(cluster.Probe.ElectionTimeout), now)
             : null,
         HealthyFsyncs = state.Endpoints.Any(IsDelayed) && HealthyFsyncWindow.FindVoters(state.View) is { } voters
             ? HealthyFsyncWindow.From(voters.Select(cluster.MemberMetrics.Get))

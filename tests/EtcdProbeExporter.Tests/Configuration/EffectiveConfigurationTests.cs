@@ -40,6 +40,7 @@ public sealed class EffectiveConfigurationTests
                   value_size: 64
                   large_value_every: 10
                   hash_check_interval: 0s
+                  election_timeout: 1s
 
             """);
 

@@ -39,6 +39,7 @@ internal sealed record SettingSamples(string? Valid, string? OtherValid, string?
         ["probe.write"] = new("commit", "none", "never"),
         ["probe.read_beside_watch"] = new("/registry/pods/", "/registry/", null, ""),
         ["probe.hash_check_interval"] = new("1m", "2m", "59s"),
+        ["probe.election_timeout"] = new("5s", "2s", "51s"),
         ["journal.file"] = new("/a", "/b", null, ""),
         ["journal.max_size"] = new("1MiB", "2GiB", "64"),
         ["disk.path"] = new("/a", "/b", null, ""),

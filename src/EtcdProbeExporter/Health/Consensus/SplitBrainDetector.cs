@@ -24,15 +24,15 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// elected another leader no longer sends them. Acknowledgments that were in flight arrive together when a paused process resumes, which
 /// advances its commit index once or twice. Two claimants in one term therefore count as a split brain only if their commit indexes have
 /// advanced alternately <see cref="MinCommitAlternations"/> times and they have shared the term for at least
-/// <see cref="MinProofDuration"/>. That is five times the longest default check-quorum delay.</para>
+/// <see cref="RaftTiming.MinProofDuration"/>, which exceeds the longest check-quorum delay.</para>
 /// <para>Simulated histories show that advances without alternation are not proof. Two members that lag in applying can lose and regain
 /// leadership between samples, at terms that are never reported. Each alternation would require one such leader change.</para>
 /// <list type="bullet">
 /// <item><c>confirmed</c>: several cluster IDs are each seen again after the second ID first appeared, two claimants in the highest term
 /// commit as described above, separate clusters share their IDs (<see cref="SharedIdDetector"/>), or a linearizable read missed an
 /// acknowledged write.</item>
-/// <item><c>suspected</c>: two claimants share a term for <see cref="MinSuspicionDuration"/> and no quorum resolves the conflict, or their
-/// terms differ and the one that the cluster does not follow keeps committing.</item>
+/// <item><c>suspected</c>: two claimants share a term for <see cref="RaftTiming.MinSuspicionDuration"/> and no quorum resolves the
+/// conflict, or their terms differ and the one that the cluster does not follow keeps committing.</item>
 /// <item><c>stale_leader</c>: overlapping claims are seen twice and the terms or a quorum identify the stale one, or one member claims
 /// leadership while a quorum reports another leader, in two evaluations at least <see cref="MinContradictionDuration"/> apart.</item>
 /// </list>
@@ -40,10 +40,9 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// samples predate that claimant's election. The claimant with the highest term is therefore never reported as stale.</para>
 /// </summary>
 /// <param name="claimRetention">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
-internal sealed class SplitBrainDetector(TimeSpan claimRetention)
+/// <param name="raftTiming">If null, etcd's default election timeout is assumed.</param>
+internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? raftTiming = null)
 {
-    public static readonly TimeSpan MinProofDuration = TimeSpan.FromSeconds(10);
-    public static readonly TimeSpan MinSuspicionDuration = TimeSpan.FromSeconds(5);
     public static readonly TimeSpan MinContradictionDuration = TimeSpan.FromMilliseconds(200);
 
     /// <summary>How long a linearizability violation keeps the state at confirmed, so that operators have time to notice it.</summary>
@@ -55,6 +54,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
     /// <summary>How many times two claimants must alternate in committing to confirm a split brain.</summary>
     public const int MinCommitAlternations = 2 * MinCommitAdvances;
 
+    private readonly RaftTiming _timing = raftTiming ?? RaftTiming.Default;
     private readonly LeaderClaimTracker _claims = new(claimRetention);
     private Instant? _secondClusterSince;
     private (ulong Claimant, ulong Leader, Instant Since)? _contradiction;
@@ -169,9 +169,8 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
             return Confirmed(violation.Description);
         }
 
-        var proven =
-            _claims.Conflicts.FirstOrDefault(r => r.IsSameTerm && r.Term == view.MaxTerm && r.GetSameTermDuration(now) >= MinProofDuration
-            && r.CommitAlternations >= MinCommitAlternations);
+        var proven = _claims.Conflicts.FirstOrDefault(r => r.IsSameTerm && r.Term == view.MaxTerm
+            && r.GetSameTermDuration(now) >= _timing.MinProofDuration && r.CommitAlternations >= MinCommitAlternations);
         return proven is null
             ? null
             : Confirmed(
@@ -185,7 +184,8 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
     {
         foreach (var conflict in _claims.Conflicts)
         {
-            if (conflict.IsSameTerm && conflict.GetSameTermDuration(now) >= MinSuspicionDuration && !IsResolvedByQuorum(conflict, view))
+            if (conflict.IsSameTerm && conflict.GetSameTermDuration(now) >= _timing.MinSuspicionDuration
+                && !IsResolvedByQuorum(conflict, view))
             {
                 return Suspected(
                     $"{FormatClaimant(conflict.A, view)} and {FormatClaimant(conflict.B, view)} both claim leadership at term "
@@ -198,7 +198,8 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
                 : conflict.B.MemberId == view.Leader?.MemberId ? conflict.B
                 : conflict.HigherTermClaim;
             var other = followed == conflict.A ? conflict.B : conflict.A;
-            if (!conflict.IsSameTerm && now - conflict.Since >= MinProofDuration && conflict.GetCommitAdvances(other) >= MinCommitAdvances)
+            if (!conflict.IsSameTerm && now - conflict.Since >= _timing.MinProofDuration
+                && conflict.GetCommitAdvances(other) >= MinCommitAdvances)
             {
                 return Suspected(
                     $"{FormatClaimant(other, view)} is still committing at term {other.Term} "
