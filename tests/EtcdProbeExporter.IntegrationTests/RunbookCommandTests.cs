@@ -13,7 +13,7 @@ public sealed class RunbookCommandTests
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
-    [EtcdFact("amtool", "curl", "ip", "openssl", "prometheus", "prometheus-alertmanager", "ps", "ss", "top")]
+    [EtcdFact("amtool", "curl", "ip", "openssl", "prometheus", "prometheus-alertmanager", "ps", "ss", "tc", "top")]
     public async Task Every_runbook_command_runs_as_written()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -26,6 +26,9 @@ public sealed class RunbookCommandTests
         await Condition.EventuallyAsync(async () => (await prometheus.QueryAsync("vector(1)")).Count > 0, WaitTimeout, "Prometheus is up");
         var podLogs = Directory.CreateDirectory(Path.Combine(shell.WorkingDirectory, "kube-system_etcd-node-1_uid/etcd"));
         await File.WriteAllTextAsync(Path.Combine(podLogs.FullName, "0.log"), etcd.Members[0].Log);
+        await File.WriteAllTextAsync(
+            Path.Combine(shell.WorkingDirectory, "audit.log"),
+            """{"kind":"Event","stage":"ResponseComplete","requestURI":"/api/v1/pods","verb":"list","user":{"username":"admin"}}""");
 
         var problems = new ConcurrentQueue<string>();
         var commands = RunbookSnippet.All.ToLookup(command => command.Text.Contains("MEMBER_ID", StringComparison.Ordinal));
@@ -64,6 +67,7 @@ public sealed class RunbookCommandTests
                 ("127.0.0.1:10379", $"127.0.0.1:{exporter.Port}"), ("127.0.0.1:9090", $"127.0.0.1:{prometheus.Port}"),
                 ("127.0.0.1:9093", alertmanagerAddress), ("/var/log/pods", shell.WorkingDirectory),
                 (":2379 )", $":{etcd.Members[0].ClientPort} )"), (":2380 ", $":{etcd.Members[0].PeerPort} "),
+                ("/var/log/kubernetes/audit", shell.WorkingDirectory),
             ];
             var script = examples.Aggregate(
                 command.Setup + command.Text, (text, pair) => text.Replace(pair.Example, pair.Value, StringComparison.Ordinal));

@@ -26,8 +26,8 @@ internal sealed class RunbookShell : IDisposable
 
     private static readonly string[] RealPrograms =
     [
-        "amtool", "awk", "curl", "cut", "df", "du", "etcd-probe-exporter", "etcdctl", "grep", "head", "ip", "openssl", "ps", "sort", "ss",
-        "stat", "tail", "timeout", "top",
+        "amtool", "awk", "curl", "cut", "df", "du", "etcd-probe-exporter", "etcdctl", "grep", "head", "ip", "openssl", "ps", "sleep",
+        "sort", "ss", "stat", "tail", "tc", "timeout", "top", "uniq",
     ];
 
     /// <summary>The valid arguments of each stubbed program, according to its help or man page.</summary>
@@ -37,7 +37,7 @@ internal sealed class RunbookShell : IDisposable
         ["dmesg"] = "-T", // Only root may read the kernel log.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+ \d+",
-        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+)?",
+        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+)?|-k -g \S+",
 
         // https://docs.k3s.io/cli/etcd-snapshot and https://docs.rke2.io/datastore/backup_restore
         ["k3s"] = @"etcd-snapshot save|server --cluster-reset( --cluster-reset-restore-path=\S+)?",
@@ -45,7 +45,8 @@ internal sealed class RunbookShell : IDisposable
 
         // https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-certs/
         ["kubeadm"] = "certs check-expiration",
-        ["kubectl"] = @"delete|-n [\w-]+ logs (-l \S+ --prefix|etcd-\S+ -c \S+) (--since \d+m|--tail \d+)",
+        ["kubectl"] = @"delete|-n [\w-]+ describe pod \S+"
+            + @"|-n [\w-]+ logs (-l \S+ --prefix|etcd-\S+ -c \S+) (--since \d+m|--tail \d+)",
         ["mtr"] = @"-rwc \d+ \S+",
         ["ping"] = @"-M do -s \d+ -c \d+ \S+",
         ["systemctl"] = @"(start|stop|restart) [\w-]+",
@@ -62,6 +63,7 @@ internal sealed class RunbookShell : IDisposable
         @"\d+ (timeout \d+ )?etcdctl watch .*", // A watch runs until it is stopped.
         @"1 etcd-probe-exporter check-disk .*", // The disk is slow.
         @"[12] etcd-probe-exporter check --upgrade-to .*", // There is a blocker, or the members are newer.
+        @"[12] grep -E \S+ /sys/fs/cgroup\S*/cpu.stat", // The cgroup has no CPU controller.
         @"1 du -xh .*", // Other tests delete files on the same file system.
         @"1 grep (\^D|-E \(etcd\|k3s\).*|-o retrans.*|-v  0\$)", // These search for symptoms.
         @"1 grep (-E Speed\|Duplex|-oE \S+_histograms.*)", // These read a stub, and settings that Prometheus prints only if they are set.
