@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Health;
 /// <list type="table">
 /// <item>WAL: Status responds. The raft index has stopped behind that of other members, and the applied index has stopped with it. The
 /// member had a leader the whole time, and its metrics do not show it responding to that leader.</item>
-/// <item>Apply: Status responds. The raft index advances, but the applied index has stopped.</item>
+/// <item>Apply: Status responds. The raft index advances, but the applied index has stopped. Status may hang at the end.</item>
 /// <item>Backend: Status hangs. The member's metrics show whether it is defragmenting and whether WAL fsyncs continue.</item>
 /// </list>
 /// </summary>
@@ -36,6 +36,9 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     /// </summary>
     private static readonly TimeSpan HeartbeatProcessingTime = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>How long after a member's last Status response a long apply still explains why Status hangs.</summary>
+    public static readonly TimeSpan MaxApplyCommitDuration = TimeSpan.FromSeconds(30);
+
     private static readonly StallEvidence Undecided = new(null, IsUndecided: true);
     private static readonly StallEvidence NotStalled = new(Location: null);
 
@@ -52,17 +55,24 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
             return Hang.AreAllTicksMissed(endpoint) ? new StallEvidence(StallLocation.Unclear) : NotStalled;
         }
 
+        StallEvidence evidence;
         if (endpoint.Sample is null || progress is null || progress.SampledAt < hang.NoticedAt)
         {
-            return EvaluateWithoutIndexes(endpoint, hang, others);
+            evidence = EvaluateWithoutIndexes(endpoint, hang, others);
         }
-
-        if (others.Count == 0 && progress.BehindSince is not null && endpoint.FindOperation(ProbeOperation.Put) is { } put)
+        else if (others.Count == 0 && progress.BehindSince is not null && endpoint.FindOperation(ProbeOperation.Put) is { } put)
         {
             return EvaluateSingleMember(put, hang, progress, now);
         }
+        else
+        {
+            evidence = EvaluateFromIndexes(endpoint, hang, progress, others);
+        }
 
-        return EvaluateFromIndexes(endpoint, hang, progress, others);
+        return evidence is { IsUndecided: true } or { Location: StallLocation.Backend or StallLocation.Database }
+            && IsInLongApply(progress, others, now)
+            ? new StallEvidence(StallLocation.Apply, NeedsMetrics: evidence.NeedsMetrics)
+            : evidence;
     }
 
     /// <summary>
@@ -131,6 +141,16 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
 
         return isPutUncommitted ? new StallEvidence(StallLocation.Unclear) : NotStalled;
     }
+
+    /// <summary>
+    /// Returns whether the member was last seen waiting for an entry that takes long to apply. Such an apply ends with a large backend
+    /// commit, which blocks Status (etcd server/storage/mvcc/kvstore_txn.go: End holds the revision lock). All members apply the same
+    /// entries, so any of them can show that the entry is slow: its raft index kept advancing, which rules out a hung WAL.
+    /// </summary>
+    private static bool IsInLongApply(MemberProgress? progress, IReadOnlyList<MemberProgress> others, Instant now) =>
+        progress is { BehindSince: not null } && now - progress.SampledAt < MaxApplyCommitDuration
+        && others.Append(progress).Any(member => member.AppliedIndex == progress.AppliedIndex
+            && member.ApplyStallDuration >= MinStallDuration && member.RaftIndexSince > member.BehindSince);
 
     private static bool IsBehindOthers(MemberProgress progress, IReadOnlyList<MemberProgress> others) =>
         others.Any(other => other.IndexHistory.GetIndexAt(progress.SampledAt - MaxReplicationLag) > progress.RaftIndex);

@@ -142,6 +142,43 @@ public sealed class StallEvidenceTests
         Evaluate(endpoint with { Storage = null }, PutHang, null, others).Should().Be(new StallEvidence(null, true, NeedsMetrics: true));
     }
 
+    // The member last responded at second 9, with unapplied entries. Another member has not applied anything since second 6. The columns
+    // are the member's metrics, that other member's applied index and since when its raft index has been unchanged, and the current time.
+    [Theory]
+    [InlineData("", 50, 8, 20, StallLocation.Apply, "the metrics have not been sampled yet")]
+    [InlineData("12 5", 50, 8, 20, StallLocation.Apply, "the metrics are inconclusive")]
+    [InlineData("12 5, 17 6", 50, 8, 20, StallLocation.Apply, "the commit of the apply blocks the backend")]
+    [InlineData("12 5, 17 5", 50, 16, 20, StallLocation.Disk, "a hung disk is still reported with the second sample")]
+    [InlineData("12 5d", 50, 8, 20, StallLocation.Defragmentation, "the member reports a defragmentation")]
+    [InlineData("12 5", 50, 6, 20, StallLocation.Backend, "no raft index advanced, so all disks may hang")]
+    [InlineData("12 5", 49, 8, 20, StallLocation.Backend, "the other member waits for a different entry")]
+    [InlineData("12 5", 50, 8, 39, StallLocation.Backend, "the last Status response is too old")]
+    internal void Status_that_hangs_at_the_end_of_a_long_apply_is_an_apply_stall(
+        string samples, ulong otherApplied, double otherRaftSince, double now, StallLocation location, string because)
+    {
+        var endpoint = EndpointWith(CompletedOperation(ProbeOperation.Status, FailureReason.Timeout, 10, 13)) with
+        {
+            Storage = new StorageSamples([.. samples.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(ParseMetricsSample)], null),
+        };
+        var own = Progress(1, 9, 9, 9, 9, [(9, 55)]) with { AppliedIndex = 50 };
+        var other = Progress(2, 17, otherRaftSince, 6, 6, [(1, 55), (otherRaftSince, 60)]) with { AppliedIndex = otherApplied };
+
+        StallEvidence.Evaluate(endpoint, PutHang, own, [other], At(now)).Should()
+            .Be(new StallEvidence(location, NeedsMetrics: true), because);
+    }
+
+    [Theory]
+    [InlineData(13, 13, StallLocation.Apply, "another member has already waited for the same entry")]
+    [InlineData(9, 13, StallLocation.Log, "a hung WAL is still reported at once")]
+    internal void Long_apply_on_another_member_decides_a_hang_at_the_same_applied_index(
+        double raftSince, double behindSince, StallLocation location, string because)
+    {
+        var own = Progress(1, 14, raftSince, 9, behindSince, [(raftSince, 55)]) with { AppliedIndex = 50 };
+        var other = Progress(2, 14, 12, 9, 9, [(12, 60)]) with { AppliedIndex = 50 };
+
+        Evaluate(Responding(), PutHang, own, [other]).Should().Be(new StallEvidence(location), because);
+    }
+
     [Fact]
     public void Single_member_without_wal_fsyncs_has_a_disk_stall()
     {
