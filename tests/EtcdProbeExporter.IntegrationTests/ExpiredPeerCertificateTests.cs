@@ -41,4 +41,30 @@ public sealed class ExpiredPeerCertificateTests
 
         static bool IsNotJoined(string finding) => finding.Contains("is running but has not joined", StringComparison.Ordinal);
     }
+
+    [EtcdFact]
+    [Trait("EachRelease", "no")]
+    public async Task Renewal_stays_the_first_step_when_one_restarted_member_cannot_rejoin()
+    {
+        using var authority = new TestCertificates();
+        var peer = authority.Sign("peer");
+        await using var etcd = await EtcdCluster.StartAsync(
+            3,
+            [
+                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", authority.CaFile,
+                "--peer-client-cert-auth",
+            ]);
+        var follower = await etcd.GetFollowerAsync();
+        authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(-1));
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+        await FirstStepQueries.WaitForFindingsAsync(exporter, f => f.Split("expired at").Length == 4, "three certificates have expired");
+
+        await follower.KillAsync();
+        follower.Start();
+
+        await FirstStepQueries.WaitForFindingsAsync(
+            exporter, f => f.Contains("is running but", StringComparison.Ordinal), "the member is running but does not serve clients");
+        FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Match("renew m? peer");
+    }
 }
