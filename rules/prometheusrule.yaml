@@ -1815,8 +1815,8 @@ spec:
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
               least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the disk
               of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
-              disk (etcdctl move-leader).
+              member {{ or $labels.etcd_member $labels.instance }} is the leader and another member has a healthy disk, transfer
+              leadership (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1850,8 +1850,8 @@ spec:
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is at
               least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Reduce other I/O on the disk
               of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
-              disk (etcdctl move-leader).
+              member {{ or $labels.etcd_member $labels.instance }} is the leader and another member has a healthy disk, transfer
+              leadership (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1882,8 +1882,8 @@ spec:
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
               at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the
               disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
-              disk (etcdctl move-leader).
+              member {{ or $labels.etcd_member $labels.instance }} is the leader and another member has a healthy disk, transfer
+              leadership (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1917,8 +1917,8 @@ spec:
               {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
               at least {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Reduce other I/O on the
               disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
-              member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
-              disk (etcdctl move-leader).
+              member {{ or $labels.etcd_member $labels.instance }} is the leader and another member has a healthy disk, transfer
+              leadership (etcdctl move-leader).
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query

@@ -35,6 +35,19 @@ public sealed class MemberMetricsTests
         });
     }
 
+    [EtcdFact]
+    public async Task Database_that_is_full_of_old_revisions_needs_compaction()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"]);
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", 170, new string('x', 100_000));
+
+        await Condition.EventuallyAsync(
+            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]),
+            run => run.Output.Contains("\"not_compacted\"", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(20),
+            "the cause is not_compacted");
+    }
+
     /// <summary>Such a member responds only to MemberList, so check never learns what kind of server it is.</summary>
     [EtcdFact("strace")]
     [Trait("EachRelease", "no")]

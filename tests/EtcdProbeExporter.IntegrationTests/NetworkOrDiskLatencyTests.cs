@@ -43,8 +43,8 @@ public sealed class NetworkOrDiskLatencyTests
         await etcd.DropPeerPacketsAsync(follower, percent: 20);
 
         var step = await Condition.EventuallyAsync(
-            () => GetFirstStepAsync(exporter), firstStep => $"{firstStep?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120),
-            "the cause is slow_peers");
+            () => GetFirstStepAsync(exporter), firstStep => $"{firstStep?["cause"]}" == "slow_peer_link", TimeSpan.FromSeconds(120),
+            "the cause is slow_peer_link");
         $"{step!["verb"]} {step["endpoint"]}".Should().Be($"look {etcd.Endpoints[follower]}");
     }
 

@@ -74,6 +74,14 @@ public sealed partial class ArchitectureTests
             .Should().OnlyContain(name => name == "Etcd.Connection" || name.StartsWith("Common", StringComparison.Ordinal));
 
     [Fact]
+    public void Only_the_cause_definitions_compare_with_a_particular_cause()
+    {
+        var files = SourceFiles.Where(file => CauseComparison().IsMatch(file.Text)).Select(file => file.Path);
+
+        files.Should().NotBeEmpty().And.OnlyContain(path => path.StartsWith("Diagnostics/Causes/", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void No_constructor_takes_more_than_five_parameters()
     {
         ProductTypes.Should().HaveCountGreaterThan(200);
@@ -159,6 +167,9 @@ public sealed partial class ArchitectureTests
 
     [GeneratedRegex(@"^\[src/EtcdProbeExporter/\{(.*)\}\.cs\]\ndotnet_diagnostic\.RS0030\.severity = none$", RegexOptions.Multiline)]
     private static partial Regex BannedApiExemptions();
+
+    [GeneratedRegex(@"[=!]=\s*(Endpoint|Cluster|Latent|Degradation)Causes\.|Causes\.\w+(\.Name)?\s*[=!]=")]
+    private static partial Regex CauseComparison();
 
     [GeneratedRegex(@"`([\w./]+\.cs)`")]
     private static partial Regex FileInBackticks();

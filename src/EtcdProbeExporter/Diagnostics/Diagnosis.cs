@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -9,13 +10,6 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <param name="FirstStep">The recommended first step, or null if no finding requires action.</param>
 internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Findings, FirstStep? FirstStep)
 {
-    // The causes that affect clients directly, ordered by decreasing impact.
-    private static readonly List<Cause> ClientImpactOrder =
-    [
-        ClusterCauses.WritesFailing, ClusterCauses.ReadsFailing, ClusterCauses.QuorumLost, ClusterCauses.FailureToleranceExhausted,
-        ClusterCauses.NoLeader,
-    ];
-
     /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
     public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
 
@@ -23,6 +17,9 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// Whether no finding requires action and none would fire an alert if it lasted. Only then may a view say that there are no problems.
     /// </summary>
     public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, AlertsIfLasting: false });
+
+    /// <summary>The finding that <see cref="FirstStep"/> addresses, or null if there is no step.</summary>
+    public Finding? MostUrgent { get; init; }
 
     /// <summary>The memory to pass to the diagnosis of the next cluster state.</summary>
     public DisruptionMemory Memory { get; init; } = DisruptionMemory.None;
@@ -40,50 +37,53 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
             .Concat(MemberMetricsFindings.Evaluate(state))
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
             .Concat(exporterFindings)
-            .Select(finding => DiskSpaceFinding.Explain(memory.Recall(finding, state), state, exporterFindings))
+            .Select(finding => EndpointCauses.Refine(finding, state, memory, exporterFindings))
             .ToList();
         var gate = DisruptionGate.Evaluate(memory, state, observed);
-        var findings = observed
-            .Select(finding => finding with { Cluster = state.Name, Step = FirstStep.FromFinding(finding, state, gate) })
+        var (degradation, explained) = memory.Degradation.Update(state, observed, new DegradationTiming(memory.Interval));
+        var findings = explained
+            .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate) })
             .OrderBy(f => f.Level).ThenBy(GetImpactRank)
             .ToList();
-        var firstStep = FirstStep.SelectMostUrgent(findings, state);
+        var urgent = FirstStep.SelectMostUrgent(findings, state);
 
         // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
         // cannot see the other findings.
-        return new Diagnosis(state, [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)], firstStep)
+        findings = findings.ConvertAll(f => f is { IsAlwaysConsequence: true, Endpoint: null } ? f with { Step = urgent?.Step } : f);
+        return new Diagnosis(state, findings, urgent?.Step)
         {
-            Memory = gate.Memory.RecordDiskStalls(observed, state),
+            MostUrgent = urgent,
+            Memory = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state) with { Degradation = degradation },
         };
-
-        static bool IsConsequence(Finding finding) => finding is { Cause.Specificity: Specificity.Consequence, Endpoint: null };
     }
 
-    /// <summary>Returns the most severe fault of the endpoint, or null if it has none.</summary>
-    public Finding? FindFault(EndpointHealth endpoint) => Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
+    /// <summary>Returns the most severe fault of the endpoint, or null. The fault of its state precedes a degradation.</summary>
+    public Finding? FindFault(EndpointHealth endpoint) =>
+        Findings.Where(f => f.IsFault && f.Endpoint == endpoint.Label).MinBy(f => f.Cause?.IsDegradation == true);
 
     /// <summary>Returns whether the endpoint's state is <c>healthy</c> although a finding reports it as slow or near a limit.</summary>
     public bool IsDegraded(EndpointHealth endpoint) =>
         endpoint.IsHealthy && Findings.Any(f => f.DegradedEndpoints.Contains(endpoint.Label));
 
     /// <summary>
-    /// Returns each finding with the text and the step to display. The evidence is omitted for a consequence of another finding and for a
-    /// cause that was already listed.
+    /// Returns the findings to list, each with the text and the step to display and with its consequences. The evidence is omitted for a
+    /// finding that always results from another and for a cause that was already listed.
     /// </summary>
-    public IEnumerable<(Finding Finding, string Text, string StepText)> FormatFindings()
+    public IEnumerable<(Finding Finding, string Text, string StepText, IReadOnlyList<Finding> Consequences)> FormatFindings()
     {
         var causes = new HashSet<string>(StringComparer.Ordinal);
         var steps = new HashSet<string>(StringComparer.Ordinal) { "", FirstStep?.Text ?? "" };
-        foreach (var finding in Findings)
+        var groups = Findings.GroupBy(f => (f.CausedBy ?? f) with { Cluster = null, Step = null });
+        foreach (var (finding, consequences) in groups.Select(g => (g.First(f => f.CausedBy is null), g.Where(f => f.CausedBy != null))))
         {
             var isNew = finding.Cause is not { } cause
-                || (causes.Add(cause.Name) && (cause.Specificity != Specificity.Consequence || cause == ClusterCauses.QuorumLost));
-            var step = finding.Cause?.Specificity != Specificity.Consequence && steps.Add(finding.StepText) ? finding.StepText : "";
-            yield return (finding, isNew ? finding.Text : finding.Summary, step);
+                || (causes.Add(cause.Name) && (!finding.IsAlwaysConsequence || cause.HasActionableEvidence));
+            var step = !finding.IsAlwaysConsequence && steps.Add(finding.StepText) ? finding.StepText : "";
+            yield return (finding, isNew ? finding.Text : finding.Summary, step, [.. consequences]);
         }
     }
 
     /// <summary>Orders findings of equal severity so that the impact on clients comes before its explanation.</summary>
     private static int GetImpactRank(Finding finding) =>
-        finding.Cause is { } cause && ClientImpactOrder.IndexOf(cause) is >= 0 and var rank ? rank : ClientImpactOrder.Count;
+        finding.Cause is { } cause && ClusterCauses.ByImpact.IndexOf(cause) is >= 0 and var rank ? rank : int.MaxValue;
 }

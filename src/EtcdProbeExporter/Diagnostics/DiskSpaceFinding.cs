@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -38,14 +37,6 @@ internal static class DiskSpaceFinding
             space.FreeBytes < Math.Max(threshold.Bytes, space.TotalBytes * threshold.Ratio)
                 || space.Inodes?.Free < space.Inodes?.Total * threshold.Ratio;
     }
-
-    /// <summary>Attributes a member that is down on the exporter's own node to that node's full disk. Starting it would fail.</summary>
-    public static Finding Explain(Finding finding, ClusterState state, IEnumerable<Finding> exporterFindings) =>
-        finding is { IsFault: true, Cause: { } cause } && EndpointCauses.IsUnexplainedExit(cause)
-            && state.FindEndpoint(finding.Endpoint) is { Probes.Address.IsLoopback: true }
-            && exporterFindings.Any(other => other.Cause == LatentCauses.DiskFull)
-            ? finding.WithCause(EndpointCauses.DownWithFullDisk, state)
-            : finding;
 
     private static (double, double) GetThreshold(string key) =>
         (RuleValues.Default.GetNumber(key), RuleValues.Default.GetNumber($"{key}_bytes"));

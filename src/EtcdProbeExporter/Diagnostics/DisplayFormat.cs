@@ -21,6 +21,17 @@ internal static class DisplayFormat
         _ => $"{duration.TotalSeconds:0.00} s",
     };
 
+    /// <summary>Formats a latency with two significant digits, for text that should not change with every sample: 8 s, 1.2 s.</summary>
+    public static string FormatRoundedLatency(TimeSpan duration) =>
+        duration.TotalMilliseconds < 995 ? $"{FormatRounded(duration.TotalMilliseconds)} ms" : $"{FormatRounded(duration.TotalSeconds)} s";
+
+    /// <summary>Formats a number with two significant digits and at most one decimal: 0.4, 12, 1300.</summary>
+    public static string FormatRounded(double value)
+    {
+        var unit = Math.Pow(10, Math.Max(-1, Math.Floor(Math.Log10(value)) - 1));
+        return value is > 0 and < 0.05 ? "under 0.1" : (Math.Round(value / unit) * unit).ToString("0.#", CultureInfo.InvariantCulture);
+    }
+
     /// <summary>Formats a duration in its two largest units: 42 s, 3 min 5 s, 2 h 10 min, 3 d 4 h.</summary>
     public static string FormatDuration(TimeSpan span)
     {
@@ -60,6 +71,14 @@ internal static class DisplayFormat
     /// <summary>Joins names into an English list: <c>m1, m2 and m3</c>.</summary>
     public static string JoinNames(IReadOnlyList<string> names) =>
         names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
+
+    /// <summary>Lists the first items, and counts the rest: <c>m1, m2 and 5 more</c>.</summary>
+    public static string JoinFirst(IReadOnlyList<string> items, int count) =>
+        string.Join(", ", items.Take(count)) + (items.Count > count ? $" and {items.Count - count} more" : "");
+
+    /// <summary>Returns the member's name, or its endpoint if the name is unknown or not unique.</summary>
+    public static string GetShortName(EndpointSnapshot endpoint, ClusterView view) =>
+        GetUniqueMemberName(endpoint, view) is { Length: > 0 } name ? name : endpoint.Address.Label;
 
     /// <summary>Formats the member's version, and its storage version if that differs: <c>3.7.3, storage 3.6</c>.</summary>
     public static string FormatVersion(MemberStatus status) =>

@@ -65,7 +65,7 @@ internal static class EndpointFindings
         else if (EndpointCauses.Find(endpoint, state) is { } cause)
         {
             // Reported once, for the cluster.
-            if (cause != EndpointCauses.ApplyStalled || !StallMessages.IsApplyStalledOnAllVoters(state))
+            if (endpoint.State != EndpointState.ApplyStalled || !StallMessages.IsApplyStalledOnAllVoters(state))
             {
                 var (summary, evidence) = Describe(cause, endpoint, state);
                 yield return Finding.CreateFault(cause, label, summary, evidence);
@@ -87,23 +87,14 @@ internal static class EndpointFindings
     }
 
     /// <summary>Returns the summary and the evidence for the cause of an endpoint's state.</summary>
-    private static (string Summary, string Evidence) Describe(Cause cause, EndpointHealth endpoint, ClusterState state)
+    public static (string Summary, string Evidence) Describe(Cause cause, EndpointHealth endpoint, ClusterState state)
     {
         var (probes, endpointName) = (endpoint.Probes, DisplayFormat.FormatEndpoint(endpoint.Probes, state.View));
-        var failures = probes.NewConnectionError is { } error ? error.Detail : StallMessages.FormatFailures(probes);
-        var description = ($"{endpointName} {cause.PresentTense}", failures);
-        return endpoint.State switch
+        var summary = $"{endpointName} {cause.PresentTense}";
+        return cause.State switch
         {
-            _ when cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name || cause.Name == EndpointCauses.StaleNoSpaceAlarm.Name
-                || cause.Name == EndpointCauses.NoSpaceAlarmDisarmed.Name => description,
-            _ when cause == EndpointCauses.SpaceAvailable =>
-                (description.Item1, DescribeDatabaseSize(probes)),
-            _ when cause == EndpointCauses.WritesTimeOutOnPeerNetwork || cause == EndpointCauses.Rejoining => description,
-            _ when cause == EndpointCauses.SlowPeerNetwork && StallMessages.DescribeSlowEndpoint(endpoint, state) is var slow =>
-                (slow.Summary, $"{slow.Evidence}; no member has slow fsyncs"),
-            _ when cause == EndpointCauses.ProxyPartlySlow =>
-                (description.Item1, StallMessages.DescribeSlowEndpoint(endpoint, state).Evidence),
-            _ when endpoint.Traits.HasStallLocation => StallMessages.DescribeWriteStall(endpoint, state),
+            _ when cause.FormatEvidence is { } format => (summary, format(endpoint, state)),
+            { } stalled when EndpointStateTraits.Get(stalled).HasStallLocation => StallMessages.DescribeWriteStall(endpoint, state),
             EndpointState.Slow => StallMessages.DescribeSlowEndpoint(endpoint, state),
             EndpointState.ReadStalled => StallMessages.DescribeReadStall(endpoint, state),
             EndpointState.WatchStalled => StallMessages.DescribeWatchStall(endpoint, state),
@@ -114,12 +105,15 @@ internal static class EndpointFindings
                 $"{endpointName} has a CORRUPT alarm ({DescribeAlarm(probes, AlarmKind.Corrupt, state)})",
                 "etcd reported inconsistent data between members"),
             EndpointState.Foreign => (
-                $"{endpointName} {cause.PresentTense}",
+                summary,
                 $"its cluster ID is {FormatClusterId(probes.Status?.ClusterId)}, and that of the other endpoints is "
                 + FormatClusterId(state.View.MainClusterId)),
-            _ => description,
+            _ => (summary, DescribeFailures(endpoint, state)),
         };
     }
+
+    public static string DescribeFailures(EndpointHealth endpoint, ClusterState state) =>
+        endpoint.Probes.NewConnectionError is { } error ? error.Detail : StallMessages.FormatFailures(endpoint.Probes);
 
     private static string DescribeAlarm(EndpointSnapshot probes, AlarmKind kind, ClusterState state)
     {
@@ -128,7 +122,7 @@ internal static class EndpointFindings
         return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "reported by a rejected write";
     }
 
-    private static string DescribeDatabaseSize(EndpointSnapshot probes) => probes.Status is not { } status ? ""
+    public static string DescribeDatabaseSize(EndpointSnapshot probes) => probes.Status is not { } status ? ""
         : $"database size {DisplayFormat.FormatBytes(status.DbSize)}, in use {DisplayFormat.FormatBytes(status.DbSizeInUse)}"
             + (DatabaseQuota.Find(probes) is { } quota ? $", quota {DisplayFormat.FormatBytes(quota)}" : "");
 
@@ -243,12 +237,19 @@ internal static class EndpointFindings
 
         if (DatabaseQuota.Find(probes) is { } quota && MemberThresholds.EvaluateQuota(size, quota) is { } severity)
         {
+            var history = DatabaseQuota.DescribeUncompactedHistory(probes);
             yield return Finding.Create(
-                severity == Severity.Critical ? LatentCauses.DatabaseFillingUp : LatentCauses.DatabaseQuotaLow,
+                (severity == Severity.Critical, history is null) switch
+                {
+                    (true, true) => LatentCauses.DatabaseFillingUp,
+                    (false, true) => LatentCauses.DatabaseQuotaLow,
+                    (true, false) => LatentCauses.FillingUpWithoutCompaction,
+                    (false, false) => LatentCauses.NotCompacted,
+                },
                 probes.Address.Label,
                 $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its "
                     + $"{DisplayFormat.FormatBytes(quota)} quota",
-                $"{DisplayFormat.FormatBytes(inUse)} in use");
+                $"{DisplayFormat.FormatBytes(inUse)} in use{history}");
         }
         else if (size > MinFragmentedSize && inUse > 0 && inUse < size * FragmentedRatio)
         {

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -14,7 +13,7 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     public string Evidence { get; init; } = "";
 
     /// <summary>The summary followed by its evidence.</summary>
-    public string Text => Evidence.Length == 0 ? Summary : $"{Summary}: {Evidence}";
+    public string Text => Evidence.Length == 0 ? Summary : $"{Summary}{(Cause?.IsDegradation == true ? ';' : ':')} {Evidence}";
 
     /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
     public CertificateExpiry? Expiry { get; init; }
@@ -48,12 +47,11 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The endpoints whose own latency or resource usage this finding reports as abnormal.</summary>
     public IReadOnlyList<string> DegradedEndpoints { get; init; } = [];
 
-    /// <summary>Returns this finding about an endpoint with another cause, and a summary that states it.</summary>
-    public Finding WithCause(Cause cause, ClusterState state) => this with
-    {
-        Cause = cause,
-        Summary = $"{DisplayFormat.FormatEndpoint(state.FindEndpoint(Endpoint)!.Probes, state.View)} {cause.PresentTense}",
-    };
+    /// <summary>The degradation that explains this finding, or null. Views list the finding under it, without a step of its own.</summary>
+    public Finding? CausedBy { get; init; }
+
+    /// <summary>Whether the cause is of a kind that always results from another fault.</summary>
+    public bool IsAlwaysConsequence => Cause?.Specificity == Specificity.Consequence;
 
     /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
     public static Finding Create(Cause cause, string? endpoint, string summary, string evidence = "") =>

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
@@ -28,9 +27,6 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     /// <summary>For a step that is repeated on each member, the endpoints in order, with the leader last.</summary>
     public IReadOnlyList<string> EndpointOrder { get; private init; } = [];
-
-    /// <summary>Whether the step changes nothing. Steps that make a change take precedence.</summary>
-    private bool IsPassive => Action is RemediationAction.Wait or RemediationAction.Look;
 
     /// <param name="state">The cluster state that produced the finding.</param>
     /// <param name="gate">The gate's decision for this evaluation. If null, every disruptive step is denied.</param>
@@ -59,7 +55,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         string ResolvePlaceholder(string name) => name switch
         {
             "cluster" => state.Probes.Name,
-            "member" when cause == LatentCauses.NeverStarted => FormatUnstartedMembers(state.View),
+            "member" when cause.FormatMembers is { } format => format(state.View),
             _ when endpoint is null => $"that {name}",
             "member" when member.Length > 0 => member,
             "node" => node,
@@ -67,26 +63,17 @@ internal sealed record FirstStep(Cause Cause, string Text)
         };
     }
 
-    /// <summary>
-    /// Selects the step to take first. It prefers a change to waiting, an etcd problem to an exporter problem, a higher severity to a lower
-    /// one, and a quick action to a slow one. Without quorum, severity is ignored, because only the time to bring a member back matters.
-    /// Among read-only steps, a specific symptom precedes a vague one, and investigating precedes waiting.
-    /// Findings that put data at risk, or that explain why the whole cluster has no leader, precede all of these.
-    /// </summary>
-    public static FirstStep? SelectMostUrgent(IReadOnlyList<Finding> findings, ClusterState state) => findings
-        .Where(finding => finding is { Step: not null, Cause: not null })
-        .OrderBy(finding => finding.Cause != EndpointCauses.InOriginalCluster)
-        .ThenBy(finding => !ExplainsOutage(finding, findings, state) && !PreventsRecovery(finding, findings, state))
-        .ThenBy(finding => !finding.IsFault)
-        .ThenBy(finding => finding.Cause!.Specificity == Specificity.Consequence)
-        .ThenBy(finding => finding.Step!.IsPassive)
-        .ThenBy(finding => finding.Cause!.IsExporterSide)
-        .ThenBy(finding => state.View.FailureTolerance < 0 || state.Probes.IsWritable == false ? Severity.Critical : finding.Level)
-        .ThenBy(finding => finding.Step!.IsPassive ? finding.Cause!.Specificity : Specificity.Specific)
-        .ThenBy(finding => finding.Step!.Action == RemediationAction.Wait)
-        .ThenBy(finding => finding.Step!.Action)
-        .ThenBy(finding => finding.Cause != ClusterCauses.NoLeader) // Its step is more specific than that of the failures it causes.
-        .FirstOrDefault()?.Step;
+    /// <summary>Returns the finding whose step to take first, or null if none has a step. <see cref="Urgency"/> has the ranking.</summary>
+    public static Finding? SelectMostUrgent(IReadOnlyList<Finding> findings, ClusterState state)
+    {
+        var ignoresSeverity = state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
+        return findings.Where(finding => finding is { Step: not null, CausedBy: null }).MinBy(finding => (
+            finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding),
+            ignoresSeverity ? Severity.Critical : finding.Level,
+            !finding.Cause.IsDegradation,
+            finding.Cause.Specificity,
+            finding.Step!.Action));
+    }
 
     /// <summary>
     /// Returns the host of the endpoint. A loopback address is meaningless on another machine, so it is replaced with the host of the
@@ -106,34 +93,22 @@ internal sealed record FirstStep(Cause Cause, string Text)
             : endpoint.Address.Name ?? endpoint.Address.Host;
     }
 
-    /// <summary>
-    /// Whether the finding explains a cluster without a leader: an expired peer certificate, or a member that was added and never started
-    /// while quorum is lost. A member that is down must be started in any case, so that step stays first.
-    /// </summary>
-    private static bool ExplainsOutage(Finding finding, IReadOnlyList<Finding> findings, ClusterState state) =>
-        ((finding.Expiry is { HasExpired: true } expiry && expiry.Cause == LatentCauses.PeerCertificateExpiring.Name)
-            || (finding.Cause == LatentCauses.NeverStarted && state.View.FailureTolerance < 0))
-        && !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
-        && !findings.Any(other => other.Cause == EndpointCauses.Down);
-
-    /// <summary>
-    /// Whether the finding is not a fault itself, but keeps a missing member from running: a full disk, or an added member that has not
-    /// joined while no listed member has a fault.
-    /// </summary>
-    private static bool PreventsRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state) =>
-        (finding.Cause == LatentCauses.DiskFull && findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
-            && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
-            && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }) // Members on other nodes can restore quorum sooner.
-        || (finding.Cause == LatentCauses.NeverStarted && state.View.FailureTolerance <= 0
-            && findings.All(other => !other.IsFault || other.Cause?.Specificity == Specificity.Consequence
-                || (other.Endpoint is { } endpoint && state.View.Mismatch.NotInMemberList.Contains(endpoint))));
+    private static Urgency GetUrgency(Finding finding) => finding switch
+    {
+        { IsFault: false } => Urgency.Prevention,
+        { IsAlwaysConsequence: true } => Urgency.Consequence,
+        { Cause.IsDegradation: true } => Urgency.Degradation,
+        { Step.Action: RemediationAction.Look or RemediationAction.Wait } => Urgency.Investigate,
+        { Cause.IsExporterSide: true } => Urgency.RepairExporter,
+        _ => Urgency.Repair,
+    };
 
     /// <summary>
     /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that
     /// member is stopped, and moving its clients helps as long as the rest of the cluster works.
     /// </summary>
     private static string DescribeDeniedStep(Cause cause, GateDenial denial) => $"{GetInvestigation(cause)} {DescribeDenial(denial)}"
-        + (cause == EndpointCauses.DiskStalled
+        + (cause.Action == RemediationAction.Stop
             && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember
             ? " If a Kubernetes API server uses only this member, take it out of its load balancer."
             : "");
@@ -154,10 +129,6 @@ internal sealed record FirstStep(Cause Cause, string Text)
         GateDenial.AnotherMember => "Leave the member running: a step for another member is pending or was just taken.",
         _ => "Leave the member running until repeated probes confirm the cause.",
     };
-
-    /// <summary>Lists the members that have no name yet by their peer URL.</summary>
-    private static string FormatUnstartedMembers(ClusterView view) => DisplayFormat.JoinNames(
-        [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]);
 
     private static IReadOnlyList<string> GetEndpointsLeaderLast(ClusterState state) =>
     [

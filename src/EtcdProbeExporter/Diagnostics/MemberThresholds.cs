@@ -27,7 +27,7 @@ internal static class MemberThresholds
     private static readonly TimeSpan LongGcPause = TimeSpan.FromMilliseconds(20);
 
     /// <summary>A member normally serves its metrics in about 10 ms.</summary>
-    private static readonly TimeSpan SlowResponse = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan SlowResponse = TimeSpan.FromMilliseconds(75);
 
     private static readonly double OpenFilesRatio = RuleValues.Default.GetNumber("EtcdOpenFilesHigh.ticket");
 
@@ -45,26 +45,14 @@ internal static class MemberThresholds
         : size >= quota * QuotaLowRatio ? Severity.Warning
         : null;
 
-    /// <summary>
-    /// Returns whether the member's process waits for CPU. Garbage collection and the metrics response need nothing else, so one of them is
-    /// then slow. CPU usage does not show it. No alert has this threshold.
-    /// </summary>
-    /// <param name="cluster">The measurements of all members, which may include this one.</param>
-    public static bool WaitsForCpu(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        HasLongGcPauses(member) || RespondsSlowly(member, cluster);
-
-    /// <summary>
-    /// Returns whether waiting for CPU can account for a disk or peer latency. A slow disk can also prolong a pause, so a far higher
-    /// latency has its own cause.
-    /// </summary>
-    public static bool IsExplainedByCpu(TimeSpan? latency, MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        WaitsForCpu(member, cluster) && !(latency > OutlierFactor * new[] { member.MeanGcPause, member.ResponseTime }.Max());
-
     public static bool HasLongGcPauses(MemberMetricsSummary member) => member.MeanGcPause >= LongGcPause;
 
-    /// <summary>The response time includes one round trip from the exporter, so another member must be much faster.</summary>
     public static bool RespondsSlowly(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        member.ResponseTime >= SlowResponse && member.ResponseTime >= OutlierFactor * cluster.Min(other => other?.ResponseTime);
+        IsSlowResponse(member.ResponseTime, cluster);
+
+    /// <summary>The response time includes one round trip from the exporter, so another member must be much faster.</summary>
+    public static bool IsSlowResponse(TimeSpan? responseTime, IEnumerable<MemberMetricsSummary?> cluster) =>
+        responseTime >= SlowResponse && responseTime >= OutlierFactor * cluster.Min(other => other?.ResponseTime);
 
     private static TimeSpan GetDuration(string setting) => TimeSpan.FromSeconds(RuleValues.Default.GetNumber(setting));
 }

@@ -59,10 +59,13 @@ internal static class StallMessages
             : skipped == 0 ? $"{timedOut} of the last {worst.RecentTicks.Count} scheduled probes timed out"
             : $"{skipped} of the last {worst.RecentTicks.Count} scheduled probes {(skipped == 1 ? "was" : "were")} skipped"
                 + (timedOut > 0 ? $" and {timedOut} timed out" : "");
-        var latencies = worst.RecentResults.TakeLast(OperationState.MaxRecentTicks).Where(p => p.Failure is null).Select(p => p.Duration)
-            .Order()
+        var latencies = worst.RecentResults.TakeLast(OperationState.MaxRecentTicks).Where(p => p.Succeeded).Select(p => p.Duration).Order()
             .ToList();
-        var median = latencies.Count > 0 ? $" (median {DisplayFormat.FormatLatency(latencies[latencies.Count / 2])})" : "";
+
+        // If only some probes were slow, the median would contradict the sentence.
+        var median = latencies.ElementAtOrDefault(latencies.Count / 2) is var middle && middle >= SlowPutHistory.DelayedLatency
+            ? $" (median {DisplayFormat.FormatLatency(middle)})"
+            : "";
         return (
             $"{GetPluralName(worst.Operation)} through {DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} are slow{median}",
             missed);

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>Reports the slow or timed-out puts of an endpoint whose state is still <c>healthy</c>.</summary>
 internal static class WriteLatencyFinding
 {
-    /// <summary>The excess latency at which a single put causes a warning. A disk this slow causes leader elections.</summary>
+    /// <summary>The excess latency at which one put fails a check, which has few puts. A disk this slow causes elections.</summary>
     private static readonly TimeSpan WarningThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdWalFsyncSlow.page"));
 
     public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state) =>
@@ -32,39 +32,36 @@ internal static class WriteLatencyFinding
             // The state does not change for one put, which an election may have dropped. A check has no later put to wait for.
             var text = $"the latest put through {name} failed ({DisplayFormat.FormatFailure(put)})";
             var failure = state.IsSingleCheck
-                ? Finding.Create(LatentCauses.SlowWrites, label, text)
+                ? Finding.Create(EndpointCauses.Slow, label, text)
                 : Finding.CreatePendingNote(AlertCatalog.EndpointWriteStalled, label, text);
             return failure with { DegradedEndpoints = [label] };
         }
 
         var description = puts.DelayedCount > 1 ? DescribeRepeated(puts, put, name) : DescribeSingle(put, name);
-        if (excess >= WarningThreshold || puts is { DelayedCount: >= SlowPutHistory.MinRepeated, IsStillDelayed: true })
+        if ((state.IsSingleCheck && excess >= WarningThreshold)
+            || puts is { DelayedCount: >= SlowPutHistory.MinRepeated, IsStillDelayed: true })
         {
-            return CreateWarning(endpoint, state, description) with { DegradedEndpoints = [label] };
+            return Finding.Create(EndpointCauses.FindForSlowPuts(endpoint, state), label, description, DescribeBaseline(put)) with
+            {
+                DegradedEndpoints = [label],
+            };
         }
 
-        return Finding.CreateNote(AlertCatalog.ProbeSlowWrites, label, description) with { AlertsIfLasting = puts.DelayedCount > 1 };
+        return Finding.CreateNote(AlertCatalog.ProbeSlowWrites, label, description) with
+        {
+            Evidence = DescribeBaseline(put),
+            AlertsIfLasting = puts.DelayedCount > 1 || excess >= WarningThreshold,
+        };
     }
 
-    private static Finding CreateWarning(EndpointHealth endpoint, ClusterState state, string text) => endpoint switch
-    {
-        { Probes.IsNetworkSlow: true } =>
-            Finding.Create(LatentCauses.SlowClientNetwork, endpoint.Label, $"{text}. Requests that do not use the disk are also slow"),
-        _ when EndpointCauses.IsSlowDespiteFastDisks(endpoint, state) =>
-            Finding.Create(LatentCauses.SlowPeerNetwork, endpoint.Label, $"{text}. No member has a slow disk"),
-        _ when EndpointCauses.HasSlowDisk(endpoint, state) =>
-            Finding.Create(LatentCauses.SlowDisk, endpoint.Label, $"{text}. The member's metrics show a slow disk"),
-        _ => Finding.Create(LatentCauses.SlowWrites, endpoint.Label, text),
-    };
-
     private static string DescribeSingle(ProbeResult put, string name) =>
-        $"a put through {name} took {DisplayFormat.FormatLatency(put.Duration)}{DescribeBaseline(put)}";
+        $"a put through {name} took {DisplayFormat.FormatLatency(put.Duration)}";
 
     private static string DescribeRepeated(SlowPutHistory puts, ProbeResult latest, string name) =>
         $"{puts.DelayedCount} of the last {puts.Count} puts through {name} were slow, and the latest took "
-        + $"{DisplayFormat.FormatLatency(latest.Duration)}{DescribeBaseline(latest)}";
+        + $"{DisplayFormat.FormatLatency(latest.Duration)}";
 
     private static string DescribeBaseline(ProbeResult put) => put.BaselineLatency >= SlowPutHistory.DelayedLatency / 10
-        ? $", of which up to {DisplayFormat.FormatLatency(put.BaselineLatency)} is network delay"
+        ? $"up to {DisplayFormat.FormatLatency(put.BaselineLatency)} of that is network delay"
         : "";
 }

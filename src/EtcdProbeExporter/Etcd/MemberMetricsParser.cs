@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.Text;
 using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd;
@@ -23,6 +24,7 @@ internal sealed class MemberMetricsParser
     private readonly HistogramParser _walFsync = new(LatencyHistogram.EmptyDisk);
     private readonly HistogramParser _backendCommit = new(LatencyHistogram.EmptyDisk);
     private readonly Dictionary<ulong, HistogramParser> _roundTrips = [];
+    private readonly double[] _requests = new double[ClientActivity.Methods.Length];
     private readonly List<double> _sent = [];
     private readonly Dictionary<ulong, double> _received = [];
     private double? _defragmenting;
@@ -42,15 +44,24 @@ internal sealed class MemberMetricsParser
     private double? _maxOpenFiles;
     private double? _gcSeconds;
     private double? _gcCount;
+    private double? _keys;
+    private double? _compactRevision;
+    private double? _sentToClients;
+    private double? _receivedFromClients;
+    private double _disconnects;
     private double _snapshotFailures;
     private ulong? _memberId;
 
     public void AddLine(ReadOnlySpan<byte> line)
     {
-        // Four of five lines are comments or gRPC counters.
+        // Four of five lines are comments or gRPC counters by status code.
         if (line.StartsWith("etcd_"u8) || line.StartsWith("process_"u8) || line.StartsWith("go_gc_"u8))
         {
             _ = ReadDisk(line) || ReadNetwork(line) || ReadServer(line) || ReadProcess(line);
+        }
+        else if (TrySkip(ref line, "grpc_server_started_total{grpc_method=\""u8) && ParseValue(line) is > 0 and var count)
+        {
+            ReadRequests(line, count);
         }
     }
 
@@ -76,6 +87,10 @@ internal sealed class MemberMetricsParser
             ReceivedFromPeers = _received,
             PeerRoundTrips = [.. BuildRoundTrips()],
             CpuSeconds = _cpuSeconds,
+            Activity = _cpuSeconds is { } cpu ? new(cpu, _sentToClients ?? 0, _receivedFromClients ?? 0, [.. _requests]) : null,
+            PeerDisconnects = _disconnects,
+            Keys = (long?)_keys,
+            CompactRevision = (long?)_compactRevision,
             GcPauseSeconds = _gcSeconds,
             GcPauses = _gcCount,
             ResidentMemoryBytes = (long?)_memory,
@@ -87,7 +102,27 @@ internal sealed class MemberMetricsParser
         (TrySkip(ref line, "etcd_disk_wal_fsync_duration_seconds"u8) && _walFsync.Read(line))
         || (TrySkip(ref line, "etcd_disk_backend_commit_duration_seconds"u8) && _backendCommit.Read(line))
         || Read(line, "etcd_disk_defrag_inflight "u8, ref _defragmenting)
-        || Read(line, "etcd_mvcc_db_total_size_in_bytes "u8, ref _dbSize);
+        || Read(line, "etcd_mvcc_db_total_size_in_bytes "u8, ref _dbSize)
+        || Read(line, "etcd_debugging_mvcc_keys_total "u8, ref _keys)
+        || ReadCompactRevision(line);
+
+    /// <summary>The value is -1 until the first compaction (etcd server/storage/mvcc/kvstore.go, compactMainRev).</summary>
+    private bool ReadCompactRevision(ReadOnlySpan<byte> line)
+    {
+        var hasName = line.StartsWith("etcd_debugging_mvcc_compact_revision "u8);
+        _compactRevision = hasName ? ParseValue(line) ?? 0 : _compactRevision;
+        return hasName;
+    }
+
+    /// <param name="line">The line from the name of the method on.</param>
+    private void ReadRequests(ReadOnlySpan<byte> line, double count)
+    {
+        var name = line[..Math.Max(0, line.IndexOf((byte)'"'))];
+        for (var i = 0; i < _requests.Length; i++)
+        {
+            _requests[i] = Ascii.Equals(name, ClientActivity.Methods[i]) ? count : _requests[i];
+        }
+    }
 
     private bool ReadServer(ReadOnlySpan<byte> line)
     {
@@ -118,6 +153,8 @@ internal sealed class MemberMetricsParser
             return false;
         }
 
+        _ = Read(line, "client_grpc_sent_bytes_total "u8, ref _sentToClients)
+            || Read(line, "client_grpc_received_bytes_total "u8, ref _receivedFromClients);
         if (line.StartsWith("peer_sent_bytes_total{"u8) && _sent.Count < MaxPeers)
         {
             _sent.Add(value);
@@ -129,6 +166,10 @@ internal sealed class MemberMetricsParser
         else if (line.StartsWith("snapshot_send_failures{"u8))
         {
             _snapshotFailures = Math.Min(_snapshotFailures + value, MaxValue);
+        }
+        else if (line.StartsWith("disconnected_peers_total{"u8))
+        {
+            _disconnects = Math.Min(_disconnects + value, MaxValue);
         }
         else if (TrySkip(ref line, "peer_round_trip_time_seconds"u8) && ParseId(line, "To=\""u8) is { } peer)
         {

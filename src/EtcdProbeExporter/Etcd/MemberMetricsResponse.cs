@@ -56,13 +56,20 @@ internal sealed class MemberMetricsResponse : IDisposable
     /// <inheritdoc cref="MemberMetricsSample.RespondedAt"/>
     public Instant RespondedAt { get; private init; }
 
+    private DateTimeOffset RespondedAtUtc { get; init; }
+
     /// <summary>Connecting takes up to three round trips, which would make a distant member look busy.</summary>
     private Instant ConnectedAt { get; init; }
 
     /// <summary>Returns the sample that the parser read from the body, or null if the body did not contain etcd's metrics.</summary>
     public MemberMetricsSample? CreateSample(MemberMetricsParser parser) =>
         parser.Build(RequestedAt) is { } sample
-            ? sample with { RespondedAt = RespondedAt, ResponseTime = RespondedAt - ConnectedAt }
+            ? sample with
+            {
+                RespondedAt = RespondedAt,
+                ResponseTime = RespondedAt - ConnectedAt,
+                Uptime = RespondedAtUtc.ToUnixTimeSeconds() - sample.StartTimeSeconds is > 0 and var age ? TimeSpan.FromSeconds(age) : null,
+            }
             : null;
 
     /// <param name="cluster">Provides the metrics URL of the members and the TLS credentials for https.</param>
@@ -91,6 +98,7 @@ internal sealed class MemberMetricsResponse : IDisposable
                 RequestedAt = requestedAt,
                 ConnectedAt = connectedAt,
                 RespondedAt = cluster.Time.Now(),
+                RespondedAtUtc = cluster.Time.GetUtcNow(),
             };
         }
         catch

@@ -82,6 +82,20 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
 
     public double? CpuSeconds { get; init; }
 
+    /// <summary>The totals since the process started, or null if the member does not report its CPU time.</summary>
+    public ClientActivity? Activity { get; init; }
+
+    /// <summary>The time since the process started, or null if it is unknown. It includes any difference between the two clocks.</summary>
+    public TimeSpan? Uptime { get; init; }
+
+    /// <summary>The sum of <c>etcd_network_disconnected_peers_total</c>. etcd creates a peer's series with the first disconnect.</summary>
+    public double PeerDisconnects { get; init; }
+
+    public long? Keys { get; init; }
+
+    /// <summary>The revision of the last compaction, or 0 if there has been none.</summary>
+    public long? CompactRevision { get; init; }
+
     public double? GcPauseSeconds { get; init; }
 
     public double? GcPauses { get; init; }
@@ -92,11 +106,11 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
 
     public long? MaxOpenFiles { get; init; }
 
-    /// <summary>
-    /// The rate that separates heartbeat traffic from idle traffic. Responses to ten heartbeats per second take about 400 bytes, and
-    /// keepalive traffic differs between peers by at most 40 bytes per second (measured on 3.6).
-    /// </summary>
+    /// <summary>Keepalive traffic differs between peers by less than this (measured on etcd 3.4 to 3.7).</summary>
     private const double MaxIdleBytesPerSecond = 60;
+
+    /// <summary>Vote requests stay below this. Two heartbeats per second take 52 bytes on etcd 3.7, and more on earlier releases.</summary>
+    private const double MinHeartbeatBytesPerSecond = 35;
 
     /// <summary>
     /// Returns whether the member responded to a leader since the other sample. A follower responds to heartbeats only after its WAL has
@@ -111,13 +125,19 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
         }
 
         var sent = SentToPeers.Zip(other.SentToPeers, (current, previous) => current - previous).ToList();
-        return sent.Max() - sent.Min() > MaxIdleBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
+        var idle = MaxIdleBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
+
+        // A response is about as large as its heartbeat. With a long heartbeat interval, both stay below the limit for idle traffic.
+        var heartbeats = Status is { Leader: not 0 and var leader } && leader != Status.MemberId ? GetReceivedSince(other, leader) : 0;
+        return sent.Max() - sent.Min() > (heartbeats > 0 ? Math.Clamp(0.7 * heartbeats, idle / 2, idle) : idle);
     }
 
-    /// <summary>Returns whether the leader's heartbeats arrived since the other sample, whether or not the member processed them.</summary>
+    /// <summary>
+    /// Returns whether the leader's heartbeats arrived since the other sample, whether or not the member processed them. Keepalives have no
+    /// sender, and are counted under ID 0 (etcd server/etcdserver/api/rafthttp/stream.go, linkHeartbeatMessage).
+    /// </summary>
     public bool HasReceivedHeartbeatsSince(MemberMetricsSample other, ulong leader) =>
-        ReceivedFromPeers.GetValueOrDefault(leader) - other.ReceivedFromPeers.GetValueOrDefault(leader)
-        > MaxIdleBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
+        GetReceivedSince(other, leader) > MinHeartbeatBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
 
     /// <summary>Returns whether the WAL advanced since the other sample.</summary>
     public bool HasWalAdvancedSince(MemberMetricsSample other) =>
@@ -126,4 +146,7 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// <summary>Returns whether another process served the other sample, so that their counters cannot be compared.</summary>
     public bool IsRestartedSince(MemberMetricsSample other) => WalFsyncs < other.WalFsyncs || CpuSeconds < other.CpuSeconds
         || MemberId != other.MemberId || Math.Abs((StartTimeSeconds - other.StartTimeSeconds) ?? 0) > StartTimeToleranceSeconds;
+
+    private double GetReceivedSince(MemberMetricsSample other, ulong sender) =>
+        ReceivedFromPeers.GetValueOrDefault(sender) - other.ReceivedFromPeers.GetValueOrDefault(sender);
 }

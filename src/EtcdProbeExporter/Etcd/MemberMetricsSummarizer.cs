@@ -8,8 +8,8 @@ internal static class MemberMetricsSummarizer
     /// <summary>The shortest time that counts as recent. It covers two probe intervals, so an idle member has written in it.</summary>
     private static readonly TimeSpan RecentWindow = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a slow fsync is remembered. A very slow disk does not complete one between every two samples.</summary>
-    private static readonly TimeSpan SlowDiskRetention = TimeSpan.FromSeconds(30);
+    /// <summary>Until a process has run this long, its startup dominates the averages.</summary>
+    private static readonly TimeSpan MinUptime = TimeSpan.FromSeconds(30);
 
     /// <param name="samples">At least one sample, oldest first.</param>
     public static MemberMetricsSummary Summarize(ImmutableArray<MemberMetricsSample> samples)
@@ -20,6 +20,9 @@ internal static class MemberMetricsSummarizer
             SampledAt = last.RequestedAt,
             Window = last.RequestedAt - first.RequestedAt,
             ResponseTime = samples.TakeLast(3).Select(sample => sample.ResponseTime).Order().ElementAt(samples.Length < 3 ? 0 : 1),
+            LatestResponseTime = last.ResponseTime,
+            Keys = last.Keys,
+            CompactRevision = last.CompactRevision,
             UsualPeerRoundTrip = last.PeerRoundTrips.Max(peer => peer.Latency.Usual),
             PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
             ResidentMemoryBytes = last.ResidentMemoryBytes,
@@ -40,8 +43,12 @@ internal static class MemberMetricsSummarizer
             BackendCommit = Subtract(last.BackendCommit, first.BackendCommit),
             RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
             RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
-            HasSlowDiskOperations = last.SlowDiskOperations
-                > samples.First(sample => last.RequestedAt - sample.RequestedAt <= SlowDiskRetention).SlowDiskOperations,
+            TimeSinceFsync = last.WalFsyncs > first.WalFsyncs
+                ? last.RequestedAt - samples.First(sample => sample.WalFsyncs >= last.WalFsyncs).RequestedAt
+                : null,
+            RecentActivity = GetActivity(samples.LastOrDefault(s => last.RequestedAt - s.RequestedAt >= RecentWindow) ?? first, last),
+            UsualActivity = GetUsualActivity(samples),
+            PeerDisconnects = (long?)Increase(static sample => sample.PeerDisconnects),
             PeerReceivedBytesPerSecond = last.ReceivedFromPeers.Count == 0 ? null
                 : Increase(static sample => sample.ReceivedFromPeers.Values.Sum()) / seconds,
             CpuCores = Increase(static sample => sample.CpuSeconds) / seconds,
@@ -60,6 +67,19 @@ internal static class MemberMetricsSummarizer
         };
 
         double? Increase(Func<MemberMetricsSample, double?> counter) => counter(last) - counter(first) is >= 0 and var added ? added : null;
+    }
+
+    private static ClientActivity? GetActivity(MemberMetricsSample from, MemberMetricsSample to) =>
+        from.Activity is { } earlier && to.RequestedAt > from.RequestedAt
+            ? to.Activity?.GetRatesSince(earlier, to.RequestedAt - from.RequestedAt)
+            : null;
+
+    private static ClientActivity? GetUsualActivity(ImmutableArray<MemberMetricsSample> samples)
+    {
+        var sinceStart = samples[0].Uptime is { } uptime && uptime >= MinUptime
+            ? samples[0].Activity?.GetRatesSince(ClientActivity.Zero, uptime)
+            : null;
+        return samples.Zip(samples.Skip(1).SkipLast(1), GetActivity).Append(sinceStart).MinBy(activity => activity?.CpuSeconds);
     }
 
     private static LatencyHistogram? Subtract(LatencyHistogram? later, LatencyHistogram? earlier) =>

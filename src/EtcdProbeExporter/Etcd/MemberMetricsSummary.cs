@@ -25,8 +25,17 @@ internal sealed record MemberMetricsSummary
     /// <summary>The part of <see cref="BackendCommit"/> from the last few seconds in which any commit completed.</summary>
     public LatencyHistogram? RecentBackendCommit { get; init; }
 
-    /// <summary>Whether an fsync or a commit took more than 64 ms between two samples of the last 30 seconds.</summary>
-    public bool HasSlowDiskOperations { get; init; }
+    /// <summary>A lower bound of the time since the last fsync completed, or null if none did in the window.</summary>
+    public TimeSpan? TimeSinceFsync { get; init; }
+
+    /// <summary>The rates of the last few seconds.</summary>
+    public ClientActivity? RecentActivity { get; init; }
+
+    /// <summary>The rates at an earlier time: between two samples or since the process started, whichever used the least CPU.</summary>
+    public ClientActivity? UsualActivity { get; init; }
+
+    /// <summary>How often the member lost the connection to any peer.</summary>
+    public long? PeerDisconnects { get; init; }
 
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
@@ -46,6 +55,8 @@ internal sealed record MemberMetricsSummary
 
     /// <summary>The median response time of the last three metrics requests, which need neither the disk nor the peers.</summary>
     public TimeSpan? ResponseTime { get; init; }
+
+    public TimeSpan? LatestResponseTime { get; init; }
 
     public long? ResidentMemoryBytes { get; init; }
 
@@ -70,6 +81,11 @@ internal sealed record MemberMetricsSummary
     public long? MaxOpenFiles { get; init; }
 
     public long? DbSizeBytes { get; init; }
+
+    public long? Keys { get; init; }
+
+    /// <inheritdoc cref="MemberMetricsSample.CompactRevision"/>
+    public long? CompactRevision { get; init; }
 
     /// <summary>The backend quota, or null if it is disabled.</summary>
     public long? QuotaBytes { get; init; }

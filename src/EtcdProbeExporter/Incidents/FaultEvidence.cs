@@ -27,8 +27,8 @@ internal sealed record FaultEvidence
     /// <param name="seconds">The time since the previous evaluation.</param>
     public FaultEvidence Add(Fault observed, double seconds)
     {
-        var known = Candidates.Find(
-            c => c.Latest.Alert == observed.Alert && c.Latest.State == observed.State && c.Latest.Cause == observed.Cause);
+        var known = Candidates.Find(c => c.Latest.Alert == observed.Alert && c.Latest.Cause == observed.Cause
+            && (c.Latest.State == observed.State || c.Cause.IsDegradation)); // A degraded member passes through many states.
         return new FaultEvidence
         {
             Candidates = known is null
@@ -73,8 +73,7 @@ internal sealed record FaultEvidence
     {
         public Cause Cause { get; } = Latest.Definition;
 
-        /// <summary>Whether the evidence identified something to fix. Otherwise the first step is to investigate or to wait.</summary>
-        public bool IsDetermined => Cause.Action is not (RemediationAction.Look or RemediationAction.Wait);
+        public bool IsDetermined => Cause.IsDetermined;
 
         public Candidate Add(Fault observed, double elapsed)
         {

@@ -27,7 +27,8 @@ internal static class IncidentHeadline
         var cause = incident.Cause;
         string[] sentences =
         [
-            $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
+            isOngoing && cause.Definition.IsDegradation ? cause.Text // It names the member and quotes the figures.
+                : $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
             .. DescribeOtherFaults(incident, isOngoing),
             .. DescribeImpact(incident, isOngoing, lasting),
             .. isOngoing ? DescribeRecoveries(incident) : [],
@@ -95,7 +96,7 @@ internal static class IncidentHeadline
         }
 
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
-        var isExporterSide = cause.IsExporterSide || cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name;
+        var isExporterSide = cause.IsExporterSide || cause.IsPartial;
         var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
         var failing = incident.Faults.Where(f => f.Until is null).Select(f => f.Endpoint).ToHashSet();
         var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
@@ -121,7 +122,7 @@ internal static class IncidentHeadline
                 : [DescribeEndpointOutage(worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
         }
 
-        if (worst is null && cause == EndpointCauses.ProxyPartlySlow && cost.WritesFailed > 0)
+        if (worst is null && cause.IsPartial && cost.WritesFailed > 0)
         {
             return [isOngoing ? "Some writes fail, and others succeed" : "Some writes failed, and others succeeded"];
         }

@@ -73,7 +73,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             return this with { PreviousIncident = null };
         }
 
-        var next = Advance(diagnosis.State, delta, faults);
+        var next = Advance(diagnosis, delta, faults);
         next = IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt) ? next.Split(diagnosis.State.TakenAt) : next;
 
         // The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime
@@ -85,12 +85,13 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     private IncidentTracker WithMemberMetrics(IReadOnlyList<WorstMemberMetrics>? metrics) =>
         this with { Incident = Incident! with { MemberMetrics = metrics } };
 
-    private IncidentTracker Advance(ClusterState state, EvaluationDelta delta, List<Fault> faults)
+    private IncidentTracker Advance(Diagnosis diagnosis, EvaluationDelta delta, List<Fault> faults)
     {
-        var isFirst = !IsOpen;
+        var (state, isFirst) = (diagnosis.State, !IsOpen);
         var previous = isFirst ? OpenIncident(state, delta, faults) : Incident!;
         var costs = new IncidentCostAccumulator(previous.Cost, isFirst ? null : LastAcknowledgedAt).Update(state, delta, isFirst);
         var incident = ExtendIncident(previous, (state.TakenAt, delta), faults) with { Cost = costs.Cost };
+        incident = SymptomMerger.Merge(incident, diagnosis);
         var next = this with
         {
             PreviousIncident = null,
@@ -269,10 +270,11 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     /// <summary>
     /// Whether a specific fault has given way to a less specific one in another state. For example, a member that was down and now has no
-    /// leader is no longer down, so one fault ends and another begins.
+    /// leader is no longer down, so one fault ends and another begins. A degradation continues only as itself.
     /// </summary>
-    private static bool IsSuperseded(Fault recorded, Fault current) =>
-        recorded.State != current.State && recorded.Definition.Specificity == Specificity.Specific
+    private static bool IsSuperseded(Fault recorded, Fault current) => recorded.Definition.IsDegradation || current.Definition.IsDegradation
+        ? recorded.Cause != current.Cause
+        : recorded.State != current.State && recorded.Definition.Specificity == Specificity.Specific
             && current.Definition.Specificity != Specificity.Specific;
 
     /// <summary>Adds the current evaluation to a recorded fault. The name of a removed member and the highest severity are kept.</summary>
@@ -315,7 +317,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     private static List<Fault> GetFaults(Diagnosis diagnosis)
     {
         var state = diagnosis.State;
-        var found = diagnosis.Findings.Where(f => f.IsFault).Select(f =>
+        var found = diagnosis.Findings.Where(f => f.IsFault && !SymptomMerger.IsMerged(f)).Select(f =>
         {
             var endpoint = state.FindEndpoint(f.Endpoint);
             var firstSymptomAt = GetFirstSymptomTime(endpoint?.Probes.Operations ?? state.Probes.Operations, endpoint?.State, state.Probes);
@@ -328,7 +330,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 State = endpoint?.State.Label(),
                 Stall = endpoint?.Stall?.Label(),
                 Cause = f.Cause!.Name,
-                Text = f.Text,
+                Text = f.Cause.IsDegradation ? f.Summary : f.Text,
                 DoNow = f.StepText,
                 Since = firstSymptomAt,
                 Seconds = (state.TakenAt - firstSymptomAt).TotalSeconds,

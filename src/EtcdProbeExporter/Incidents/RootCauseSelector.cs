@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 
@@ -21,23 +23,14 @@ internal static class RootCauseSelector
     /// <summary>The slow state outlasts its cause by ten probe intervals, so its duration counts less than that of other faults.</summary>
     private const double SlowDiscount = 4;
 
-    // The alerts of the consequences, most informative first.
-    private static readonly List<string> ConsequenceOrder =
-    [
-        .. new[]
-        {
-            ClusterCauses.QuorumLost, ClusterCauses.NoLeader, EndpointCauses.StaleLeader, ClusterCauses.WritesFailing,
-            ClusterCauses.ReadsFailing,
-            ClusterCauses.FailureToleranceExhausted,
-        }.Select(cause => cause.Alert.Name),
-    ];
-
     /// <summary>
     /// Returns the alerts whose runbooks apply, in the order to follow them. The runbook for a lost quorum comes first, because the order
-    /// of the steps then matters.
+    /// of the steps then matters. It does not apply to a degradation, in which all members run.
     /// </summary>
-    public static IEnumerable<string> GetRunbooks(Incident incident) => new[] { ClusterCauses.QuorumLost.Alert.Name, incident.Cause.Alert }
-        .Where(alert => incident.Faults.Any(f => f.Alert == alert)).Distinct();
+    public static IEnumerable<string> GetRunbooks(Incident incident) => incident.Cause.Definition.IsDegradation
+        ? [incident.Cause.Alert]
+        : new[] { AlertCatalog.QuorumLost.Name, incident.Cause.Alert }
+            .Where(alert => incident.Faults.Any(f => f.Alert == alert)).Distinct();
 
     /// <summary>Returns the root cause. While any fault is ongoing, resolved faults are ignored, because they cannot explain it.</summary>
     public static Fault Select(Incident incident)
@@ -48,14 +41,14 @@ internal static class RootCauseSelector
         var firstSince = all.Min(f => f.Since);
         var faults = all.ToLookup(f => f.Definition.Specificity);
         // When the leader is partitioned, all members lose their leader, but only the partitioned one stays without a leader.
-        var vague = faults[Specificity.Vague].MaxBy(f => f.Definition.State == EndpointState.Slow ? f.Seconds / SlowDiscount : f.Seconds);
+        var vague = faults[Specificity.Vague].MaxBy(f => f.State == EndpointState.Slow.Label() ? f.Seconds / SlowDiscount : f.Seconds);
         var candidates = faults[Specificity.Specific].Where(f => !IsMomentary(f, all) && (vague is null || !IsOutlasted(f, vague)))
             .ToList();
         var early = candidates.FindAll(f => f.Since - firstSince <= DetectionWindow);
         var specific = early.Count > 0 ? early : candidates.FindAll(f => vague is null || Outweighs(f, vague, all));
         var earliest = specific.MinBy(f => f.Since)
             ?? vague
-            ?? faults[Specificity.Consequence].MinBy(f => ConsequenceOrder.IndexOf(f.Alert))
+            ?? faults[Specificity.Consequence].MinBy(f => ClusterCauses.ConsequenceAlerts.IndexOf(f.Alert))
             ?? all[0];
 
         // A failing member passes through several states. The longest one best describes its problem.
@@ -63,12 +56,11 @@ internal static class RootCauseSelector
     }
 
     /// <summary>
-    /// Whether a resolved fault was too brief to explain a much longer one. A consistency violation and a confirmed split brain are proven
-    /// by a single observation. A connection failure is direct evidence, so only another specific fault outweighs it.
+    /// Whether a resolved fault was too brief to explain a much longer one. A connection failure is direct evidence, so only another
+    /// specific fault outweighs it.
     /// </summary>
     private static bool IsMomentary(Fault fault, IReadOnlyList<Fault> all) =>
-        fault is { Until: not null, Seconds: < FaultEvidence.HoldSeconds }
-        && fault.Definition != ClusterCauses.ConsistencyViolated && fault.Definition != ClusterCauses.SplitBrain
+        fault is { Until: not null, Seconds: < FaultEvidence.HoldSeconds, Definition.IsConclusive: false }
         && all.Any(other => other.Seconds > MomentaryFactor * Math.Max(1, fault.Seconds) && other.Definition.Specificity switch
         {
             Specificity.Specific => true,

@@ -29,6 +29,9 @@ internal sealed class ClusterDocument
     [Description("True if there are no critical or warning findings.")]
     public bool Healthy => _report.Diagnosis.IsHealthy;
 
+    [Description("The main problem, as the status page shows it. Null if there is none. Human-readable; the wording may change.")]
+    public string? Headline => StatusWording.GetProblem(_report);
+
     [Description(
         "True if a write was acknowledged within the last probe interval plus timeout. Null if unknown, for example when probe "
         + "writes are disabled.")]

@@ -19,6 +19,9 @@ internal sealed class FindingDocument
         "True if this info finding describes a condition that fires its alert if it lasts. It does not make the cluster unhealthy.")]
     public bool AlertsIfLasting => _finding.AlertsIfLasting;
 
+    [Description("If a degradation explains this finding, the name of its cause. do_now is then the step for that cause. Otherwise null.")]
+    public string? CausedBy => _finding.CausedBy?.Cause?.Name;
+
     [Description("The affected endpoint. Null if the finding applies to the whole cluster.")]
     public string? Endpoint => _finding.Endpoint;
 

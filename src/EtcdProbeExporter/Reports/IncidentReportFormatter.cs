@@ -132,9 +132,13 @@ internal static class IncidentReportFormatter
                 + DisplayFormat.FormatTimestamp(now));
         var cause = incident.Cause;
         yield return new("cause", cause.Text);
-        foreach (var fault in incident.Faults.Where(f => f != cause).OrderBy(f => f.Since))
+        var others = incident.Faults.Where(f => f != cause).OrderBy(f => f.Since);
+        foreach (var faults in others.GroupBy(f => f.Definition.Name))
         {
-            yield return new("also", $"{formatTime(fault.Since)} {fault.Text}");
+            var (first, name) = (faults.First(), IncidentHeadline.GetSubject(faults.First()));
+            var members = faults.Select(IncidentHeadline.GetSubject).Where(other => other != name).Distinct().ToList();
+            var suffix = members.Count > 0 ? $" (likewise {DisplayFormat.JoinNames(members)})" : "";
+            yield return new("also", $"{formatTime(first.Since)} {first.Text}{suffix}");
         }
 
         yield return new("impact", FormatImpact(incident));

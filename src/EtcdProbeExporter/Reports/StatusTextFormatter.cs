@@ -89,7 +89,7 @@ internal static class StatusTextFormatter
     /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
     private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident) =>
         incident?.Sentence ?? report.Headline
-            ?? (report.Diagnosis.FirstStep is not null ? $"{report.Diagnosis.Findings[0].Text}."
+            ?? (report.Diagnosis.MostUrgent is { } urgent ? $"{(urgent.Cause!.IsDegradation ? urgent.Summary : urgent.Text)}."
                 : StatusWording.FindNotice(report.Diagnosis) is { } notice ? $"{notice.Summary}."
                 : DisplayFormat.FormatClusterSummary(report.State));
 
@@ -105,7 +105,7 @@ internal static class StatusTextFormatter
             text.Append(TextWrapper.Wrap(StatusWording.NoticeSentence, 0, "", width));
         }
 
-        foreach (var (finding, description, step) in diagnosis.FormatFindings())
+        foreach (var (finding, description, step, consequences) in diagnosis.FormatFindings())
         {
             var severityLabel = finding.Level switch
             {
@@ -120,12 +120,15 @@ internal static class StatusTextFormatter
                 text.Append(Indent).Append(Colorize(Bold, "then:", useColor)).Append(' ')
                     .Append(TextWrapper.Wrap(step, Indent.Length + "then: ".Length, Indent, width));
             }
+
+            foreach (var consequence in consequences)
+            {
+                text.Append(Indent).Append("- ").Append(TextWrapper.Wrap(consequence.Summary, Indent.Length + 2, Indent + "  ", width));
+            }
         }
 
-        if (diagnosis.FirstStep is { } firstStep)
+        if (diagnosis.MostUrgent is { } first)
         {
-            // Cluster findings can share an endpoint's step. The runbook is that of the finding that owns the step.
-            var first = diagnosis.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
             text.Append(Colorize(Bold, "runbook:", useColor)).Append(' ')
                 .Append(cluster is null ? RunbookLink.GetCommand(first.Runbook) : RunbookCommandLine.Build(first, diagnosis.State, cluster))
                 .Append('\n');

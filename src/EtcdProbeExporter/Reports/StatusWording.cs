@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;
 
@@ -18,6 +19,14 @@ internal static class StatusWording
     /// <summary>Returns the first note that would fire an alert if it lasted, or null if there is none or something worse.</summary>
     public static Finding? FindNotice(Diagnosis diagnosis) =>
         diagnosis.IsHealthy ? diagnosis.Findings.FirstOrDefault(f => f.AlertsIfLasting) : null;
+
+    /// <summary>
+    /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. Null if there is no problem.
+    /// </summary>
+    public static string? GetProblem(ClusterReport report) =>
+        report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident) ? incident.Sentence
+            : (report.Diagnosis.MostUrgent ?? FindNotice(report.Diagnosis)
+                ?? report.Diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info))?.Summary;
 
     public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, AlertsIfLasting: true };
 

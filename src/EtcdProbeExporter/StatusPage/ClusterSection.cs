@@ -45,14 +45,6 @@ internal static class ClusterSection
     public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis.IsAllClear ? "healthy"
         : diagnosis.IsHealthy ? StatusWording.Notice : diagnosis.Findings[0].Level.Label();
 
-    /// <summary>
-    /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. The cluster must have a finding.
-    /// </summary>
-    public static string GetProblem(ClusterReport report) =>
-        report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident) ? incident.Sentence
-            : (report.Diagnosis.Findings.FirstOrDefault(f => f.Cause is not null && f.Cause == report.Diagnosis.FirstStep?.Cause)
-                ?? StatusWording.FindNotice(report.Diagnosis) ?? report.Diagnosis.Findings[0]).Summary;
-
     /// <summary>Writes the main problem and the first step. An incident that is recovering appears only in the list of incidents.</summary>
     private static void WriteFirstStep(HtmlBuilder html, ClusterReport report)
     {
@@ -62,7 +54,8 @@ internal static class ClusterSection
             return;
         }
 
-        html.Add($"<div class=\"callout\" data-level=\"{GetCssClass(diagnosis)}\"><p class=\"sentence\">{GetProblem(report)}</p>\n");
+        html.Add($"<div class=\"callout\" data-level=\"{GetCssClass(diagnosis)}\">");
+        html.Add($"<p class=\"sentence\">{StatusWording.GetProblem(report)}</p>\n");
         if (diagnosis.FirstStep is { } step)
         {
             html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");

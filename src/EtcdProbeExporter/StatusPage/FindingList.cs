@@ -16,11 +16,11 @@ internal static class FindingList
         }
 
         html.AddLiteral("<ul class=\"findings\">\n");
-        foreach (var (finding, text, step) in diagnosis.FormatFindings())
+        foreach (var (finding, text, step, consequences) in diagnosis.FormatFindings())
         {
             var level = StatusWording.GetLabel(finding);
             html.Add($"<li><span class=\"badge {level}\">{level}</span><div>");
-            if (finding is { IsFault: true, Endpoint: not null } && text != finding.Summary)
+            if (finding is { IsFault: true, Endpoint: not null, DegradedEndpoints: [] } && text != finding.Summary)
             {
                 // The endpoint table already shows the evidence as labeled values.
                 html.Add($"<details data-key=\"finding {diagnosis.State.Name} {finding.Endpoint} {finding.Runbook}\">");
@@ -34,6 +34,11 @@ internal static class FindingList
             if (step.Length > 0)
             {
                 html.Add($"<p class=\"now\"><strong>Then:</strong> {step}</p>");
+            }
+
+            foreach (var consequence in consequences)
+            {
+                html.Add($"<p class=\"consequence\">{consequence.Summary}</p>");
             }
 
             var runbook = RunbookLink.GetPath(finding.Runbook, diagnosis.State.Name, finding.Endpoint);

@@ -1,5 +1,5 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 
@@ -49,7 +49,7 @@ internal static class IncidentChart
         var writable = incident.Timeline.Where(e => e.Kind == EventKind.Writable).ToList();
         if (writable.Count > 0)
         {
-            Backdate(writable, "writable", incident.Faults.Where(f => f.Definition == ClusterCauses.WritesFailing));
+            Backdate(writable, "writable", incident.Faults.Where(f => f.Alert == AlertCatalog.ClusterWritesFailing.Name));
             yield return ("writes", [.. GetBands(writable, from, to, s => s == "writable" ? "ok" : "critical")]);
         }
 

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -90,7 +91,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
                 html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
                 html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.GetCssClass(cluster.Diagnosis)}\">");
                 html.Add($"{ClusterSection.GetStatusLabel(cluster.Diagnosis)}</span></td>");
-                html.Add($"<td data-of=\"Problem\">{ClusterSection.GetProblem(cluster)}</td>");
+                html.Add($"<td data-of=\"Problem\">{StatusWording.GetProblem(cluster)}</td>");
                 var since = cluster.Incident is { } incident ? TimeFormat.FormatRecent(incident.Began, cluster.TakenAt) : "";
                 html.Add($"<td data-of=\"Since\" class=\"whole\">{since}</td></tr>\n");
             }

@@ -43,7 +43,7 @@ public sealed class FindingsTests
     [Theory]
     [InlineData(160, 150, null)]
     [InlineData(90, 0, null)]
-    [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms, of which up to 150 ms is network delay")]
+    [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms: up to 150 ms of that is network delay")]
     [InlineData(110, 0, "a put through m1:2379 (m1) took 110 ms")]
     public void Write_is_slow_only_by_its_latency_above_the_baseline(int latencyMs, int baselineMs, string? expected)
     {
@@ -219,10 +219,11 @@ public sealed class FindingsTests
     }
 
     [Theory]
-    [InlineData(99, null)]
-    [InlineData(100, Severity.Info)]
-    [InlineData(500, Severity.Warning)]
-    public void Slow_put_is_a_note_from_100_ms_and_a_warning_from_500_ms(int milliseconds, object? level)
+    [InlineData(99, true, null)]
+    [InlineData(100, true, Severity.Info)]
+    [InlineData(500, true, Severity.Warning)]
+    [InlineData(500, false, Severity.Info)]
+    public void Single_slow_put_is_a_note_from_100_ms_and_fails_a_check_from_500_ms(int milliseconds, bool isCheck, object? level)
     {
         var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
         var duration = TimeSpan.FromMilliseconds(milliseconds);
@@ -231,7 +232,7 @@ public sealed class FindingsTests
             Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { Duration = duration } })],
         };
 
-        var findings = Diagnosis.Diagnose(TestClusters.CreateState([slow])).Findings;
+        var findings = Diagnosis.Diagnose(TestClusters.CreateState([slow]) with { IsSingleCheck = isCheck }).Findings;
 
         findings.Select(f => ((object)f.Level, f.Runbook)).Should().Equal(level is null ? [] : [(level, "EtcdProbeSlowWrites")]);
     }

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
@@ -25,7 +24,7 @@ public sealed class MemberMetricsFindingsTests
 
         diagnosis.Findings.Select(f => (f.Level, f.Text)).Should().Equal((
             Severity.Critical,
-            "WAL fsync is slow on all members: m3 8.00 s, m1 1.00 s, m2 1.00 s (p99 over 1 min; alert threshold 25 ms)"));
+            "WAL fsync is slow on all members: m3 8 s, m1 1 s, m2 1 s (recommended: under 10 ms); p99 over 1 min"));
         diagnosis.FirstStep!.Member.Should().Be("m3");
         diagnosis.State.Endpoints.Should().OnlyContain(endpoint => diagnosis.IsDegraded(endpoint));
     }
@@ -65,21 +64,6 @@ public sealed class MemberMetricsFindingsTests
     public void Long_GC_pauses_do_not_excuse_a_far_slower_disk() =>
         Diagnose(WithFsyncs((8, 3)) with { MeanGcPause = Seconds(0.05) }, Normal, Normal).FirstStep!.Cause.Name.Should().Be("slow_disk");
 
-    [Theory]
-    [InlineData(0, null)]
-    [InlineData(3, "cpu_starvation")]
-    public void Member_that_waits_for_CPU_is_reported_once_puts_are_slow(int slowPuts, string? cause)
-    {
-        var put = new ProbeResult { Duration = Seconds(0.4) };
-        var history = Enumerable.Repeat(put, slowPuts).Aggregate(default(SlowPutHistory), (puts, next) => puts.Add(next));
-        var endpoints = CreateState(Normal, Normal with { ResponseTime = Seconds(0.577) }, Normal).Probes.Endpoints
-            .Select(e => e with { Operations = [e.Operations[0] with { SlowPuts = history }, .. e.Operations.Skip(1)] });
-
-        var step = Diagnosis.Diagnose(TestClusters.CreateState([.. endpoints])).FirstStep;
-
-        (step?.Cause.Name, step?.Member).Should().Be((cause, cause is null ? null : "m2"));
-    }
-
     [Fact]
     public void Disk_that_has_recovered_needs_no_action_but_is_not_all_clear()
     {
@@ -98,28 +82,15 @@ public sealed class MemberMetricsFindingsTests
         var diagnosis = Diagnose(starved, Normal, Normal);
 
         diagnosis.FirstStep!.Cause.Name.Should().Be("cpu_starvation");
-        EndpointCauses.HasSlowDisk(diagnosis.State.Endpoints[0], diagnosis.State).Should().BeFalse();
     }
 
     [Fact]
-    public void Slow_disk_is_not_the_cause_while_another_is_much_slower()
+    public void High_peer_RTT_is_only_a_notice_while_requests_are_fast()
     {
-        var state = Diagnose(WithFsyncs((1, 20)), WithFsyncs((1, 20)), WithFsyncs((8, 3))).State;
+        var finding = Diagnose(WithPeers((2, 0.001), (3, 0.21)), WithPeers((1, 0.001), (3, 0.2)), WithPeers((1, 0.2), (2, 0.2)))
+            .Findings.Single();
 
-        state.Endpoints.Select(endpoint => EndpointCauses.HasSlowDisk(endpoint, state)).Should().Equal(false, false, true);
-    }
-
-    [Theory]
-    [InlineData(false, nameof(Severity.Info), null)]
-    [InlineData(true, nameof(Severity.Warning), "m3:2379")]
-    public void High_peer_RTT_names_the_common_member_once_its_writes_are_slow(bool isSlow, string level, string? endpoint)
-    {
-        var state = CreateState(WithPeers((2, 0.001), (3, 0.21)), WithPeers((1, 0.001), (3, 0.2)), WithPeers((1, 0.2), (2, 0.2)));
-        var last = state.Endpoints[2] with { State = isSlow ? EndpointState.Slow : EndpointState.Healthy };
-
-        var finding = MemberMetricsFindings.Evaluate(state with { Endpoints = [.. state.Endpoints.Take(2), last] }).Single();
-
-        (finding.Level.ToString(), finding.Endpoint, finding.AlertsIfLasting).Should().Be((level, endpoint, !isSlow));
+        (finding.Level, finding.AlertsIfLasting).Should().Be((Severity.Info, true));
         finding.Text.Should().StartWith("the peer round-trip time is high: m1 to m3 210 ms, m2 to m3 200 ms (");
     }
 
@@ -144,6 +115,20 @@ public sealed class MemberMetricsFindingsTests
             .Should().Be("quota_low");
     }
 
+    [Theory]
+    [InlineData(3, 0, "not_compacted")]
+    [InlineData(3, 840, "filling_up")]
+    [InlineData(800, 0, "filling_up")]
+    public void Database_that_is_full_of_old_revisions_needs_compaction(long keys, long compacted, string cause)
+    {
+        var state = CreateState(Normal with { Keys = keys, CompactRevision = compacted }, Normal, Normal);
+        var first = state.Probes.Endpoints[0];
+        var status = first.Status! with { DbSize = 960, DbSizeInUse = 950, DbSizeQuota = 1000, Revision = 851 };
+        first = first with { Sample = first.Sample! with { Status = status } };
+
+        Diagnosis.Diagnose(TestClusters.CreateState([first, .. state.Probes.Endpoints.Skip(1)])).FirstStep!.Cause.Name.Should().Be(cause);
+    }
+
     [Fact]
     public void Other_alerts_on_etcd_metrics_give_notes_that_are_not_all_clear()
     {
@@ -155,8 +140,8 @@ public sealed class MemberMetricsFindingsTests
     }
 
     [Theory]
-    [InlineData(3, 10, true)]
-    [InlineData(4, 10, false)]
+    [InlineData(3, 100, true)]
+    [InlineData(4, 100, false)]
     [InlineData(4, 300, true)]
     public void Frequent_elections_are_not_all_clear_until_they_stop(int elections, int secondsAgo, bool isAllClear)
     {
@@ -182,7 +167,6 @@ public sealed class MemberMetricsFindingsTests
         Window = Seconds(60),
         WalFsync = Disk(fsyncs),
         RecentWalFsync = Disk(fsyncs),
-        HasSlowDiskOperations = fsyncs.Any(fsync => fsync.Seconds > 0.064),
         ResponseTime = Seconds(0.01),
     };
 

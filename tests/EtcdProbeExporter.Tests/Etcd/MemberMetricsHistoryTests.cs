@@ -35,7 +35,8 @@ public sealed class MemberMetricsHistoryTests
 
     [Fact]
     public void Single_sample_has_only_gauges() => History(Sample(1, (4, 50)) with { OpenFiles = 7, CpuSeconds = 3 }).Summary.Should()
-        .BeEquivalentTo(new MemberMetricsSummary { SampledAt = At(1), OpenFiles = 7, ResponseTime = TimeSpan.Zero });
+        .BeEquivalentTo(
+            new MemberMetricsSummary { SampledAt = At(1), OpenFiles = 7, ResponseTime = Seconds(0), LatestResponseTime = Seconds(0) });
 
     [Fact]
     public void Metrics_that_a_release_lacks_are_unknown_and_not_zero()
@@ -69,11 +70,41 @@ public sealed class MemberMetricsHistoryTests
         (history.Latest, history.Error?.Message).Should().Be((own, "returned the metrics of another member (2)"));
     }
 
+    [Fact]
+    public void Time_since_the_last_fsync_starts_at_the_first_sample_that_counts_it() =>
+        History(Sample(0), Sample(5, (1, 1)), Sample(10, (1, 1)), Sample(15, (1, 1))).Summary!.TimeSinceFsync.Should().Be(Seconds(10));
+
     [Theory]
-    [InlineData(5, true)]
-    [InlineData(65, false)]
-    public void Slow_fsync_counts_as_a_slow_disk_only_if_it_is_known_to_be_recent(double interval, bool isSlow) =>
-        History(Sample(0), Sample(interval, (0.07, 1))).Summary!.HasSlowDiskOperations.Should().Be(isSlow);
+    [InlineData(10, 0.1)] // The startup would dominate the average since the start.
+    [InlineData(1000, 0.02)]
+    public void Usual_activity_is_the_quietest_earlier_period(double uptime, double cores)
+    {
+        var samples = new[] { (At: 0, Cpu: 0.02 * uptime), (At: 5, Cpu: (0.02 * uptime) + 0.5), (At: 15, Cpu: (0.02 * uptime) + 10.5) }
+            .Select(s => Sample(s.At) with { Uptime = Seconds(uptime + s.At), Activity = ClientActivity.Zero with { CpuSeconds = s.Cpu } });
+
+        var summary = History(samples).Summary!;
+
+        summary.UsualActivity!.CpuSeconds.Should().BeApproximately(cores, 1e-6);
+        summary.RecentActivity!.CpuSeconds.Should().BeApproximately(1, 1e-6);
+    }
+
+    [Theory]
+    [InlineData(58, 52, true)] // etcd 3.7 with a heartbeat interval of 500 ms.
+    [InlineData(58, 2, false)]
+    [InlineData(400, 52, false)]
+    [InlineData(0, 52, false)]
+    public void Responses_to_the_leader_are_measured_against_its_heartbeats(double received, double sent, bool hasResponded)
+    {
+        var first = Sample(0) with { SentToPeers = [0, 0], Status = TestMembers.Status(2, 1) };
+        var second = first with
+        {
+            RequestedAt = At(5),
+            SentToPeers = [5 * sent, 0],
+            ReceivedFromPeers = new Dictionary<ulong, double> { [0] = 200, [1] = 5 * received },
+        };
+
+        (second.HasRespondedToLeaderSince(first), second.HasReceivedHeartbeatsSince(first, 1)).Should().Be((hasResponded, received > 0));
+    }
 
     [Fact]
     public void Commit_index_of_a_starting_member_is_not_a_write_rate() =>

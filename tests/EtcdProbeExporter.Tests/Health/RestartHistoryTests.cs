@@ -38,7 +38,7 @@ public sealed class RestartHistoryTests
         var finding = Diagnosis.Diagnose(state).Findings.Should().ContainSingle().Which;
 
         finding.Text.Should().Contain("at least 6 restarts within 50");
-        finding.StepText.Should().Contain("Read the log output of member m1");
+        finding.StepText.Should().Contain("Check the kernel log of node m1");
         finding.IsFault.Should().BeFalse();
     }
 

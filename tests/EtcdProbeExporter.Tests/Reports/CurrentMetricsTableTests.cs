@@ -90,7 +90,7 @@ public sealed class CurrentMetricsTableTests
 
     [Theory]
     [InlineData(79, 577, "GC pause: 79 ms ! | 0.50 ms | 0.50 ms", "/metrics response: 577 ms ! | 10 ms | 10 ms")]
-    [InlineData(15, 150, "GC pause: 15 ms | 0.50 ms | 0.50 ms", "/metrics response: 150 ms | 10 ms | 10 ms")]
+    [InlineData(15, 60, "GC pause: 15 ms | 0.50 ms | 0.50 ms", "/metrics response: 60 ms | 10 ms | 10 ms")]
     public void Member_that_waits_for_CPU_is_highlighted_above_a_floor(int pause, int response, string pauseRow, string responseRow)
     {
         var diagnosis = WithNotice(Cluster((n, m) => n > 1 ? m

@@ -15,7 +15,7 @@ EtcdAlarmNoSpace:
   fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
   otherwise: "Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
 EtcdBackendCommitSlow:
-  otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+  otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
 EtcdBackupOld:
   not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
   otherwise: "Take a manual backup of cluster {cluster} with etcdctl snapshot save. Then find out why the scheduled backup is missing."
@@ -34,12 +34,14 @@ EtcdConsistencyViolation:
   data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
   otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
 EtcdDatabaseFillingUp:
+  not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
   otherwise: "Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
 EtcdDatabaseFragmented:
   otherwise: "Defragment member {member} during low traffic, while all other members are healthy. The member serves no requests during defragmentation."
 EtcdDatabaseGrowing:
   otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction. Otherwise, find the client whose data keeps growing."
 EtcdDatabaseQuotaLow:
+  not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
   otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if the size in use is well below the quota."
 EtcdDiskSpaceLow:
   otherwise: "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the data directory."
@@ -50,7 +52,7 @@ EtcdEndpointDown:
   silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
   not_joined: "Check that the other members are running, and start any that is not. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart. Do not restart it."
   not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
-  restarting: "Cause not determined. Read the log output of member {member} on node {node} to find out why it exits, and look up its last lines in the runbook MemberWillNotStart."
+  restarting: "Cause not determined. Check the kernel log of node {node} and the container's last state for an OOM kill. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart."
   down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
   down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
   cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
@@ -71,7 +73,7 @@ EtcdEndpointDown:
   no_user: "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user."
   unauthorized: "Correct the exporter's etcd user: check its role, and its password if it has one. Without a password, the user is the CN of the client certificate. Do not restart etcd."
   tls_error: "Cause not determined. Inspect the TLS handshake of {endpoint} with openssl s_client."
-  leader_changed: "Wait for the next probes. Member {member} has a leader again and needs no action."
+  leader_changed: "Wait for the next probes. Member {member} has a leader again."
   cut_from_peers: "Repair the peer connection of member {member}: no heartbeats reach it. Its log output shows whether the network (port 2380), a peer URL or a certificate is at fault."
   defragmenting: "Wait until member {member} has finished defragmenting. Until then, do not restart it or defragment another member."
   not_judged: "Wait for the first probes of {endpoint}. They complete within one interval plus the timeout."
@@ -93,12 +95,12 @@ EtcdEndpointWriteStalled:
   nothing_committed: "Cause not determined. Read the leader's log output: slow fdatasync points to the disks. If there is none, test the peer network (port 2380) with large packets to check the MTU."
   rejoins: "Wait 30 seconds. Member {member} is likely catching up with the leader."
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
-  slow_disk: "Reduce I/O load on the disk of node {node}. The metrics of member {member} show slow fsyncs."
   part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
   otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
 EtcdFaultToleranceExhausted:
   otherwise: "Repair the unavailable member. Do not restart or upgrade any other member until it is back."
 EtcdFrequentLeaderChanges:
+  repeated_elections: "Check the peer network (port 2380) for latency spikes and packet loss. Then check that --election-timeout is at least ten times the highest peer RTT."
   otherwise: "Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network dashboard, then check their CPU load and throttling."
 EtcdHeartbeatsLate:
   otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
@@ -126,6 +128,7 @@ EtcdNoLeader:
 EtcdOpenFilesHigh:
   otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or raise the member's open file limit."
 EtcdPeerNetworkSlow:
+  slow_peer_link: "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. Do not restart member {member}."
   otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late."
 EtcdProbeBucketsMissing:
   otherwise: "Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
@@ -148,10 +151,10 @@ EtcdProbeSlowWrites:
   part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
   slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
   slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
+  client_load: "Find the client that sends the additional requests to member {member}, and throttle or fix it. On node {node}, ss -tin shows the bytes for each connection."
   cpu_starvation: "Check the CPU limit and throttling of member {member}, and the CPU load and steal time of node {node}. A member that lacks CPU also logs slow disk warnings."
   slow_with_leader: "Cause not determined. Check the leader first: it is also slow, and writes through every member wait for it."
   slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
-  slow_disk: "Reduce I/O load on the disk of node {node}, such as a backup job or a noisy neighbor. If all endpoints are slow, start with the leader's node."
   otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
 EtcdProbeStale:
   otherwise: "Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
@@ -172,7 +175,7 @@ EtcdVersionsDiffer:
   loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade one member at a time to the fixed patch release or later."
   otherwise: "Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
 EtcdWalFsyncSlow:
-  otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+  otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
 EtcdWatchStalled:
   otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
 EtcdWatchStarved:

@@ -1,11 +1,14 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 /// <summary>
-/// The definition of one failure mode, declared in <see cref="EndpointCauses"/> or <see cref="ClusterCauses"/>. Each evaluation selects a
-/// cause once, from the evidence. The status page, the JSON API, <c>check</c>, <c>report</c>, alerts and runbooks all use that cause.
+/// The definition of one failure mode, with its evidence, rank, text and runbook. The status page, the JSON API, <c>check</c>,
+/// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. Code outside this directory reads its properties, and
+/// never compares it with a particular cause.
 /// </summary>
 /// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first-steps.yml</c>.</param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
@@ -38,6 +41,40 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     /// <summary>Tests the samples for this cause. Null if the state alone selects it.</summary>
     public Func<EndpointHealth, ClusterState, bool>? Condition { get; init; }
+
+    /// <summary>Tests whether evidence from outside the samples makes this cause a better explanation than the one they selected.</summary>
+    public Func<Cause, CauseContext, bool>? Replaces { get; init; }
+
+    /// <summary>Tests whether a degradation explains this cause. Null if none does. See <see cref="Symptoms"/>.</summary>
+    public Func<DegradationEvidence, EndpointHealth, bool>? IsSymptomOf
+    {
+        get => field ?? (Specificity == Specificity.Consequence ? Symptoms.OnAnyMember : null);
+        init;
+    }
+
+    /// <summary>Returns the rank of the finding's step, or null for the rank that follows from the other properties.</summary>
+    public Func<Finding, IReadOnlyList<Finding>, ClusterState, Urgency?>? FindUrgency { get; init; }
+
+    /// <summary>Formats the evidence that follows <see cref="PresentTense"/>. If null, the endpoint's state determines the text.</summary>
+    public Func<EndpointHealth, ClusterState, string>? FormatEvidence { get; init; }
+
+    /// <summary>Formats the members that the step names, if they have no endpoint.</summary>
+    public Func<ClusterView, string>? FormatMembers { get; init; }
+
+    /// <summary>Whether the cause is a resource that cannot keep up. See <see cref="DegradationCauses"/>.</summary>
+    public bool IsDegradation { get; init; }
+
+    /// <summary>Whether one observation proves the cause, however brief it was.</summary>
+    public bool IsConclusive { get; init; }
+
+    /// <summary>Whether the endpoint fronts several members, so that only some of its requests are affected.</summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>Whether the evidence says what to do, so that it is shown even for a consequence.</summary>
+    public bool HasActionableEvidence { get; init; }
+
+    /// <summary>Whether the evidence identifies something to fix. Otherwise, the first step is to investigate or to wait.</summary>
+    public bool IsDetermined => Action is not (RemediationAction.Look or RemediationAction.Wait);
 
     /// <summary>How well the cause explains other faults.</summary>
     public Specificity Specificity { get; init; }
@@ -80,7 +117,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
                 : ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing);
 
     private static Cause? FindByName(string? name, string alert, EndpointState? state) => name is null ? null
-        : EndpointCauses.All.Concat(ClusterCauses.All).Where(definition => definition.Name == name)
+        : EndpointCauses.All.Concat(ClusterCauses.All).Concat(DegradationCauses.All).Where(definition => definition.Name == name)
             .OrderBy(definition => definition.Alert.Name != alert).ThenBy(definition => definition.State != state).FirstOrDefault();
 }
 

@@ -11,6 +11,7 @@ internal static class ClusterCauses
         PastTense = "lost quorum",
         Specificity = Specificity.Consequence,
         StopsWrites = true,
+        HasActionableEvidence = true,
     };
 
     public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Look)
@@ -19,6 +20,7 @@ internal static class ClusterCauses
         PastTense = "had no leader",
         Specificity = Specificity.Consequence,
         StopsWrites = true,
+        FindUrgency = static (_, _, _) => Urgency.NoLeader,
     };
 
     public static readonly Cause WritesFailing = new("writes_fail", AlertCatalog.ClusterWritesFailing, RemediationAction.Look)
@@ -47,6 +49,7 @@ internal static class ClusterCauses
     {
         PresentTense = "is not applying entries",
         PastTense = "did not apply entries",
+        IsSymptomOf = Symptoms.OnAnyMember,
     };
 
     // All members respond and the leader stays. Lost peer messages and very slow disks look the same.
@@ -56,24 +59,28 @@ internal static class ClusterCauses
             PresentTense = "responds but is not completing writes",
             PastTense = "responded but did not complete writes",
             StopsWrites = true,
+            IsSymptomOf = Symptoms.OnAnyMember,
         };
 
     public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Look)
     {
         PresentTense = "has a split brain",
         PastTense = "had a split brain",
+        IsConclusive = true,
     };
 
     public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
     {
         PresentTense = "shows signs of a split brain",
         PastTense = "showed signs of a split brain",
+        IsSymptomOf = Symptoms.OnAnyMember,
     };
 
     public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Look)
     {
         PresentTense = "violated a consistency guarantee",
         PastTense = "violated a consistency guarantee",
+        IsConclusive = true,
     };
 
     /// <summary>
@@ -84,5 +91,15 @@ internal static class ClusterCauses
     [
         QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
         SplitBrainSuspected, ConsistencyViolated,
+    ];
+
+    /// <summary>The causes that affect clients directly, by decreasing impact. They precede other findings of their severity.</summary>
+    public static List<Cause> ByImpact { get; } = [WritesFailing, ReadsFailing, QuorumLost, FailureToleranceExhausted, NoLeader];
+
+    /// <summary>The alerts of the consequences, most informative first. An incident that has no other fault is named after one.</summary>
+    public static List<string> ConsequenceAlerts { get; } =
+    [
+        QuorumLost.Alert.Name, NoLeader.Alert.Name, AlertCatalog.StaleLeader.Name, WritesFailing.Alert.Name, ReadsFailing.Alert.Name,
+        FailureToleranceExhausted.Alert.Name,
     ];
 }

@@ -18,6 +18,7 @@ internal static partial class EndpointCauses
             PastTense = "still reported a disarmed alarm",
             State = EndpointState.NoSpace,
             Condition = HasStaleAlarm,
+            FormatEvidence = EndpointFindings.DescribeFailures,
         };
 
     public static readonly Cause StaleCorruptAlarm =
@@ -32,6 +33,7 @@ internal static partial class EndpointCauses
         State = EndpointState.NoSpace,
         Specificity = Specificity.Consequence,
         Condition = WasAlarmDisarmed,
+        FormatEvidence = EndpointFindings.DescribeFailures,
     };
 
     public static readonly Cause CorruptAlarmDisarmed =
@@ -50,6 +52,7 @@ internal static partial class EndpointCauses
             Condition = static (_, cluster) => cluster.View.Voters is { Count: > 0 } voters && voters.All(voter =>
                 voter.Endpoint?.Probes is { Status: { Alarms.Count: > 0 } status } probes
                     && status.DbSize < DatabaseQuota.Find(probes) * MemberThresholds.QuotaLowRatio),
+            FormatEvidence = static (endpoint, _) => EndpointFindings.DescribeDatabaseSize(endpoint.Probes),
         };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.Free, RemediationTarget.Space)

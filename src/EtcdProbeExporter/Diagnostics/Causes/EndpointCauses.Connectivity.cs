@@ -98,7 +98,6 @@ internal static partial class EndpointCauses
         Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused),
     };
 
-    // The current samples cannot show why a member is down, so only DisruptionMemory.Recall selects this cause.
     public static readonly Cause DownAfterDiskStall =
         new("down_after_disk_stall", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Disk)
         {
@@ -107,10 +106,12 @@ internal static partial class EndpointCauses
             PastTense = "was down after its disk stalled",
             ShortText = "down",
             State = EndpointState.Unreachable,
-            Condition = static (_, _) => false,
+            Condition = static (_, _) => false, // The samples cannot show why a member is down.
+            Replaces = static (cause, context) =>
+                (IsUnexplainedExit(cause) || cause == Unreachable) && context.Memory.StalledDisks.ContainsKey(context.Endpoint.Label),
         };
 
-    // The disk is not part of a cluster's state, so only DiskSpaceFinding.Explain selects this cause.
+    // Starting the member would fail.
     public static readonly Cause DownWithFullDisk =
         new("down_with_full_disk", AlertCatalog.EndpointDown, RemediationAction.Free, RemediationTarget.Disk)
         {
@@ -119,7 +120,9 @@ internal static partial class EndpointCauses
             PastTense = "was down, and its disk was full",
             ShortText = "down",
             State = EndpointState.Unreachable,
-            Condition = static (_, _) => false,
+            Condition = static (_, _) => false, // The samples cannot show why a member is down.
+            Replaces = static (cause, context) => IsUnexplainedExit(cause) && context.Endpoint.Probes.Address.IsLoopback
+                && context.ExporterFindings.Any(finding => finding.Cause == LatentCauses.DiskFull),
         };
 
     public static readonly Cause NotAcceptingConnections =
@@ -147,6 +150,7 @@ internal static partial class EndpointCauses
         PresentTense = "is unresponsive",
         PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
+        IsSymptomOf = Symptoms.WhileBrief,
     };
 
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)

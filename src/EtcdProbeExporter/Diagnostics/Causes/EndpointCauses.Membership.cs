@@ -35,6 +35,7 @@ internal static partial class EndpointCauses
         PastTense = "was in the original cluster, but the other endpoints formed a new one",
         State = EndpointState.Foreign,
         Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
+        FindUrgency = static (_, _, _) => Urgency.DataAtRisk,
     };
 
     public static readonly Cause ForeignCluster =
@@ -57,7 +58,10 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Vague,
         Condition = static (endpoint, cluster) =>
             endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < CatchUpGracePeriod
-                && cluster.Probes.IsWritable == true,
+                && cluster.Probes.IsWritable == true && !HasFailedAgain(endpoint),
+        IsSymptomOf = Symptoms.Always,
+        FormatEvidence = EndpointFindings.DescribeFailures,
+        Replaces = IsCatchingUpAfterDiskStall,
     };
 
     // The state persists until each failed probe has been repeated, which is one interval later.
@@ -70,6 +74,7 @@ internal static partial class EndpointCauses
         State = EndpointState.NoLeader,
         Specificity = Specificity.Consequence,
         Condition = static (endpoint, cluster) => cluster.View.HasLeader == true && HasRegainedLeader(endpoint),
+        IsSymptomOf = Symptoms.Always,
     };
 
     public static readonly Cause PartitionedFromPeers =
@@ -83,6 +88,7 @@ internal static partial class EndpointCauses
             Condition = static (endpoint, cluster) => cluster.View is { HasLeader: true, Leader: { } leader }
                 && endpoint.Probes.Storage?.Samples is [var previous, var current]
                 && !current.HasReceivedHeartbeatsSince(previous, leader.MemberId),
+            IsSymptomOf = Symptoms.WhileBrief,
         };
 
     // A partition and a disk that stalled during an election look the same without the member's metrics.
@@ -93,6 +99,7 @@ internal static partial class EndpointCauses
         State = EndpointState.NoLeader,
         Specificity = Specificity.Vague,
         Condition = static (_, cluster) => cluster.View.HasLeader == true,
+        IsSymptomOf = Symptoms.OnAnyMember,
     };
 
     public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Look)
@@ -112,6 +119,11 @@ internal static partial class EndpointCauses
             PastTense = "was a stale leader",
             Specificity = Specificity.Consequence,
         };
+
+    /// <summary>After its disk recovers, a member responds to heartbeats before it receives the entries that it missed.</summary>
+    private static bool IsCatchingUpAfterDiskStall(Cause cause, CauseContext context) => cause == EntriesNotAppended
+        && context.Memory.StalledDisks.TryGetValue(context.Endpoint.Label, out var diagnosedAt)
+        && context.State.Probes.TakenAt - diagnosedAt < CatchUpGracePeriod;
 
     private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.NeverStarted
         && member.PeerUrls.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var peer) && peer.Host == endpoint.Probes.Address.Uri.Host);

@@ -16,6 +16,8 @@ internal static partial class EndpointCauses
         ShortText = "some requests time out",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
+        IsPartial = true,
+        FormatEvidence = EndpointFindings.DescribeFailures,
     };
 
     public static readonly Cause ProxyWritesPartlyStalled = ProxyPartlyUnresponsive with
@@ -37,6 +39,9 @@ internal static partial class EndpointCauses
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
+        IsPartial = true,
+        FormatEvidence = static (endpoint, cluster) => StallMessages.DescribeSlowEndpoint(endpoint, cluster).Evidence,
+        IsSymptomOf = Symptoms.Always,
     };
 
     public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)

@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
@@ -9,7 +8,6 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     private const int RecoveryTicks = 3;
-    private const int MuchSlower = 4;
 
     private static readonly TimeSpan MaxInFlightWhileRecovering = TimeSpan.FromMilliseconds(500);
 
@@ -21,9 +19,10 @@ internal static partial class EndpointCauses
         PastTense = "was slow",
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
-        Condition = static (endpoint, _) => !endpoint.Probes.SlowPuts.IsStillSlow && endpoint.Probes.Operations.All(
-            operation => operation.InFlightDuration < MaxInFlightWhileRecovering
+        Condition = static (endpoint, _) => !HasFailedAgain(endpoint) && !endpoint.Probes.SlowPuts.IsStillSlow
+            && endpoint.Probes.Operations.All(operation => operation.InFlightDuration < MaxInFlightWhileRecovering
                 && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
+        IsSymptomOf = Symptoms.Always,
     };
 
     public static readonly Cause SlowClientNetwork =
@@ -34,6 +33,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Slow,
             Specificity = Specificity.Vague,
             Condition = IsClientNetworkSlow,
+            IsSymptomOf = Symptoms.Always,
         };
 
     // A write through any member waits for the disk of a slow leader.
@@ -45,6 +45,7 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Consequence,
         Condition = static (endpoint, cluster) => cluster.View.Leader?.Endpoint is { } leader && leader != endpoint.Label
             && cluster.FindEndpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
+        IsSymptomOf = Symptoms.Always,
     };
 
     public static readonly Cause SlowPeerNetwork =
@@ -55,17 +56,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Slow,
             Specificity = Specificity.Vague,
             Condition = IsSlowDespiteFastDisks,
-        };
-
-    public static readonly Cause SlowDisk =
-        new("slow_disk", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk)
-        {
-            RequiredEvidence = "The member's metrics show fsyncs or commits above 64 ms.",
-            PresentTense = "is slow",
-            PastTense = "was slow",
-            State = EndpointState.Slow,
-            Specificity = Specificity.Vague,
-            Condition = HasSlowDisk,
+            IsSymptomOf = Symptoms.Always,
         };
 
     public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
@@ -74,19 +65,15 @@ internal static partial class EndpointCauses
         PastTense = "was slow",
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
+        IsSymptomOf = Symptoms.Always,
     };
 
-    /// <summary>
-    /// Whether the member's metrics recently showed a slow fsync or commit. A lack of CPU must not explain it, and no other member's disk
-    /// may be much slower, because that disk comes first.
-    /// </summary>
-    public static bool HasSlowDisk(EndpointHealth endpoint, ClusterState cluster) =>
-        endpoint.Probes.Metrics is { HasSlowDiskOperations: true } metrics
-        && !MemberThresholds.IsExplainedByCpu(GetDiskLatency(metrics), metrics, cluster.Endpoints.Select(e => e.Probes.Metrics))
-        && !cluster.Endpoints.Any(other => GetDiskLatency(other.Probes.Metrics) > MuchSlower * GetDiskLatency(metrics));
+    /// <summary>Returns the cause for slow puts through an endpoint whose state is still healthy.</summary>
+    public static Cause FindForSlowPuts(EndpointHealth endpoint, ClusterState cluster) =>
+        Array.Find([ProxyPartlySlow, SlowClientNetwork, SlowPeerNetwork], cause => cause.Condition!(endpoint, cluster)) ?? Slow;
 
     /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>
-    public static bool IsSlowDespiteFastDisks(EndpointHealth endpoint, ClusterState cluster) =>
+    private static bool IsSlowDespiteFastDisks(EndpointHealth endpoint, ClusterState cluster) =>
         cluster.HealthyFsyncs?.ContainsSlowPut(endpoint.Probes) == true;
 
     /// <summary>
@@ -97,8 +84,8 @@ internal static partial class EndpointCauses
         endpoint.Probes.IsNetworkSlow
             ?? (HasMissedTicks(endpoint, ProbeOperation.GetLocal) && HasMissedTicks(endpoint, ProbeOperation.Status));
 
-    private static TimeSpan? GetDiskLatency(MemberMetricsSummary? metrics) =>
-        new[] { metrics?.RecentWalFsync?.P99, metrics?.RecentBackendCommit?.P99 / 2 }.Max(); // A commit has two fsyncs.
+    /// <summary>Whether the endpoint has already failed again after a recovery, so that waiting is no longer good advice.</summary>
+    private static bool HasFailedAgain(EndpointHealth endpoint) => endpoint.Outages.Spans.Length > 1;
 
     private static bool HasMissedTicks(EndpointHealth endpoint, ProbeOperation operation) =>
         endpoint.Probes.FindOperation(operation)?.RecentTicks.Any(tick => tick.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped)

@@ -7,6 +7,8 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 // Causes for a member that is reachable but does not complete writes, apply entries or serve linearizable reads.
 internal static partial class EndpointCauses
 {
+    private static readonly TimeSpan MinRememberedStall = TimeSpan.FromSeconds(3);
+
     // Heartbeats are small and take their own path, so they survive both a wrong MTU and blocked log output. The disk is ruled out.
     public static readonly Cause EntriesNotAppended = new("entries_lost", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
     {
@@ -16,6 +18,7 @@ internal static partial class EndpointCauses
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Log, StallLocation.Unclear],
         Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true },
+        IsSymptomOf = Symptoms.OnDegradedMember,
     };
 
     // Without the member's metrics, a stopped raft index looks the same whether the disk is stalled or no entries arrive.
@@ -26,6 +29,7 @@ internal static partial class EndpointCauses
         ShortText = "raft index stopped",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Log],
+        IsSymptomOf = Symptoms.OnDegradedMember,
     };
 
     public static readonly Cause DiskStalled =
@@ -38,6 +42,8 @@ internal static partial class EndpointCauses
             State = EndpointState.WriteStalled,
             StallLocations = [StallLocation.Log, StallLocation.Disk],
             Condition = static (endpoint, _) => endpoint.Stall == StallLocation.Disk || IsWalWriteBlocked(endpoint.Probes),
+            Replaces = IsStillDiskStall,
+            IsSymptomOf = Symptoms.WhileFsyncsComplete,
         };
 
     // A long transaction, a snapshot, a defragmentation and a hung disk all block the backend. A stop would prolong the first three.
@@ -48,6 +54,7 @@ internal static partial class EndpointCauses
         ShortText = "backend blocked",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Backend, StallLocation.Database, StallLocation.Disk],
+        IsSymptomOf = Symptoms.OnDegradedMember,
     };
 
     public static readonly Cause WritesTimeOutOnPeerNetwork =
@@ -60,21 +67,8 @@ internal static partial class EndpointCauses
             StallLocations = [StallLocation.Unclear],
             Specificity = Specificity.Vague,
             Condition = IsSlowDespiteFastDisks,
-        };
-
-    // The member has a leader but completes no write in time. Its metrics show slow fsyncs.
-    public static readonly Cause WritesTimeOutOnDisk =
-        new("slow_disk", AlertCatalog.EndpointWriteStalled, RemediationAction.Relieve, RemediationTarget.Disk)
-        {
-            RequiredEvidence = "The member's metrics show fsyncs or commits above 64 ms.",
-            PresentTense = "is too slow to complete writes within the timeout",
-            PastTense = "was too slow to complete writes within the timeout",
-            ShortText = "writes time out",
-            State = EndpointState.WriteStalled,
-            StallLocations = [StallLocation.Unclear],
-            Specificity = Specificity.Vague,
-            Condition = static (endpoint, cluster) => !IsProxyOrGateway(endpoint) && endpoint.Probes.Status?.HasLeader == true
-                && cluster.View.HasLeader == true && cluster.Probes.IsWritable == true && HasSlowDisk(endpoint, cluster),
+            IsSymptomOf = Symptoms.OnAnyMember,
+            FormatEvidence = EndpointFindings.DescribeFailures,
         };
 
     public static readonly Cause WritesStalled = new("writes_hang", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
@@ -84,6 +78,7 @@ internal static partial class EndpointCauses
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Unclear],
         Specificity = Specificity.Vague,
+        IsSymptomOf = Symptoms.OnAnyMember,
     };
 
     public static readonly Cause ApplyStalled = new("applies_nothing", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
@@ -91,6 +86,7 @@ internal static partial class EndpointCauses
         PresentTense = "persists entries but does not apply them",
         PastTense = "persisted entries but did not apply them",
         State = EndpointState.ApplyStalled,
+        IsSymptomOf = Symptoms.OnDegradedMember,
     };
 
     public static readonly Cause Defragmenting = new("defragmenting", AlertCatalog.EndpointDown, RemediationAction.Wait)
@@ -106,7 +102,34 @@ internal static partial class EndpointCauses
         PresentTense = "is not serving linearizable reads",
         PastTense = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
+        IsSymptomOf = Symptoms.OnAnyMember,
     };
+
+    /// <summary>
+    /// Remembers the disk stalls that have lasted for a few seconds, whether or not the gate has approved a stop. An operator may stop the
+    /// member in either case.
+    /// </summary>
+    public static DisruptionMemory RecordDiskStalls(DisruptionMemory memory, IEnumerable<Finding> findings, ClusterState state)
+    {
+        var (known, now) = (memory.StalledDisks, state.Probes.TakenAt);
+        var recovered = known.Keys.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true });
+        var stalled = findings.Where(f => f.Cause == DiskStalled).Select(f => state.FindEndpoint(f.Endpoint)!)
+            .Where(e => e.StateDuration >= MinRememberedStall || known.ContainsKey(e.Label)
+                || now - memory.Suspects.GetValueOrDefault(e.Label)?.Since >= memory.HoldDuration)
+            .Select(e => KeyValuePair.Create(e.Label, now));
+        return memory with { StalledDisks = known.RemoveRange(recovered).SetItems(stalled) };
+    }
+
+    /// <summary>A stall that was traced to the disk stays one while the samples are inconclusive, as when Status starts to hang.</summary>
+    private static bool IsStillDiskStall(Cause cause, CauseContext context)
+    {
+        var (endpoint, state, memory, _) = context;
+        return (cause == RaftIndexStopped || cause == BackendStalled) && endpoint.Stall != StallLocation.Database
+            && !(endpoint.Probes.Storage?.Samples is [var previous, var current] && current.HasWalAdvancedSince(previous))
+            && (memory.Suspects.GetValueOrDefault(endpoint.Label)?.Cause == DiskStalled
+                || (memory.StalledDisks.TryGetValue(endpoint.Label, out var at) && at == memory.EvaluatedAt
+                    && state.Probes.TakenAt - at <= memory.MaxSampleAge));
+    }
 
     /// <summary>
     /// Whether a member whose raft index has stopped is blocked in a WAL write. One loop writes the WAL, responds to heartbeats and records

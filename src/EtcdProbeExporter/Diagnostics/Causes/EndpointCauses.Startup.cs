@@ -48,10 +48,11 @@ internal static partial class EndpointCauses
         State = EndpointState.Unreachable,
         Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
             && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
+        Replaces = static (cause, context) => cause == Flapping && context.Endpoint.Restarts.IsRepeated,
     };
 
     /// <summary>Whether the cause shows that the member's process has exited, but not why.</summary>
-    public static bool IsUnexplainedExit(Cause cause) => cause == Down || cause == RestartingRepeatedly || cause == RefusingClients;
+    private static bool IsUnexplainedExit(Cause cause) => cause == Down || cause == RestartingRepeatedly || cause == RefusingClients;
 
     /// <summary>
     /// Whether the port has not responded since it began to accept connections again. A member serves no clients until it has caught up

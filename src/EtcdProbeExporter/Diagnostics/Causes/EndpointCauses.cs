@@ -90,7 +90,6 @@ internal static partial class EndpointCauses
             // Write stall in an unclear location. A member that is rejoining needs no action, and fast fsyncs rule out the disk.
             Rejoining,
             WritesTimeOutOnPeerNetwork,
-            WritesTimeOutOnDisk,
             WritesStalled,
 
             // Apply stall.
@@ -108,14 +107,12 @@ internal static partial class EndpointCauses
             // Read stall.
             ReadsStalled,
 
-            // Slow. An endpoint that is recovering needs no action. The member's own disk is blamed only if its metrics show slow
-            // fsyncs.
+            // Slow. These causes only describe the slowness. DegradationCauses finds the resource.
             RecoveringFromSlow,
             ProxyPartlySlow,
             SlowClientNetwork,
             SlowLeader,
             SlowPeerNetwork,
-            SlowDisk,
             Slow,
 
             // Watch stall.
@@ -150,6 +147,20 @@ internal static partial class EndpointCauses
         var state = endpoint.Probes.NewConnectionError is { Kind: GrpcFailureKind.Tls } ? EndpointState.TlsError : endpoint.State;
         return Array.Find(
             ByPriority, cause => cause.Matches(state, endpoint.Stall) && cause.Condition?.Invoke(endpoint, cluster) != false);
+    }
+
+    /// <summary>Returns the finding with the first cause that replaces its own, or unchanged if there is none.</summary>
+    public static Finding Refine(Finding finding, ClusterState state, DisruptionMemory memory, IReadOnlyList<Finding> exporterFindings)
+    {
+        if (finding is not { IsFault: true, Cause: { } cause } || state.FindEndpoint(finding.Endpoint) is not { } endpoint)
+        {
+            return finding;
+        }
+
+        var context = new CauseContext(endpoint, state, memory, exporterFindings);
+        return Array.Find(ByPriority, better => better.Replaces?.Invoke(cause, context) == true) is { } replacement
+            ? finding with { Cause = replacement, Summary = EndpointFindings.Describe(replacement, endpoint, state).Summary }
+            : finding;
     }
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>

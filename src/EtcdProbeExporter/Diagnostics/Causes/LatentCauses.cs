@@ -1,4 +1,6 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -9,66 +11,137 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static class LatentCauses
 {
     public static readonly Cause CertificateExpiring =
-        new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate);
+        new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate)
+        {
+            RequiredEvidence = "The member's server certificate or its CA expires soon, or has expired.",
+        };
 
     public static readonly Cause PeerCertificateExpiring =
-        new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate);
+        new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate)
+        {
+            RequiredEvidence = "The member's peer certificate or its CA expires soon, or has expired.",
+
+            // Existing peer connections keep working, so the first symptoms are failed lease renewals or a member that cannot rejoin.
+            FindUrgency = static (finding, findings, _) => finding.Expiry is { HasExpired: true } && findings.Any(other => other.IsFault)
+                && !findings.Any(other => other.Cause == EndpointCauses.Down || other.Cause is { StopsWrites: true, IsDetermined: true })
+                    ? Urgency.BlocksRecovery
+                    : null,
+        };
 
     public static readonly Cause ClientCertificateExpiring =
-        new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate);
+        new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate)
+        {
+            RequiredEvidence = "The exporter's client certificate expires soon, or has expired.",
+        };
 
     public static readonly Cause CredentialsUnusable =
-        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Correct, RemediationTarget.Credentials);
+        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Correct, RemediationTarget.Credentials)
+        {
+            RequiredEvidence = "The exporter's credential files have changed and cannot be loaded.",
+        };
 
     public static readonly Cause NotInMemberList =
-        new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration);
+        new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
+        {
+            RequiredEvidence = "An endpoint points to a member that is not in the member list.",
+        };
 
     public static readonly Cause NeverStarted =
-        new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Start, RemediationTarget.Member);
+        new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Start, RemediationTarget.Member)
+        {
+            RequiredEvidence = "A member was added but has never started.",
+            FindUrgency = static (_, findings, state) => IsMissingForQuorum(findings, state) ? Urgency.BlocksRecovery : null,
 
-    public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait);
+            // A member has no name until it starts.
+            FormatMembers = static view => DisplayFormat.JoinNames(
+                [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]),
+        };
+
+    public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait)
+    {
+        RequiredEvidence = "A member and the member list disagree on whether it is a learner.",
+    };
 
     public static readonly Cause DuplicateMember =
-        new("duplicate_member", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration);
+        new("duplicate_member", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
+        {
+            RequiredEvidence = "Two endpoints point to the same member.",
+        };
 
-    public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Look);
+    public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Look)
+    {
+        RequiredEvidence = "The members report different member lists, or the list exceeds the discovery limit.",
+    };
 
-    public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Look);
+    public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Look)
+    {
+        RequiredEvidence = "A member runs a release with a known data loss or inconsistency bug.",
+    };
 
-    public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Look);
+    public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Look)
+    {
+        RequiredEvidence = "A database has almost reached its quota.",
+    };
 
-    public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Look);
+    public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Look)
+    {
+        RequiredEvidence = "A database uses 80% of its quota.",
+    };
+
+    public static readonly Cause NotCompacted =
+        new("not_compacted", AlertCatalog.DatabaseQuotaLow, RemediationAction.Free, RemediationTarget.Space)
+        {
+            RequiredEvidence = "A database uses 80% of its quota, and holds more than ten revisions for each key.",
+        };
+
+    public static readonly Cause FillingUpWithoutCompaction = NotCompacted with { Alert = AlertCatalog.DatabaseFillingUp };
 
     public static readonly Cause DiskSpaceLow =
-        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.Free, RemediationTarget.Disk);
+        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.Free, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "The file system of disk.path is running out of space or inodes.",
+        };
 
     public static readonly Cause DiskFull =
-        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.Free, RemediationTarget.Disk);
+        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.Free, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "The file system of disk.path is almost full.",
+            FindUrgency = static (_, findings, state) => MayKeepMemberDown(findings, state) ? Urgency.BlocksRecovery : null,
+        };
 
-    public static readonly Cause SlowWrites = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
+    public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Look)
+    {
+        RequiredEvidence = "A member is close to its open file limit.",
+    };
 
-    public static readonly Cause SlowDisk =
-        new("slow_disk", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk);
+    public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Look)
+    {
+        RequiredEvidence = "The backups cannot be listed.",
+    };
 
-    public static readonly Cause SlowClientNetwork = new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
+    public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Look)
+    {
+        RequiredEvidence = "The newest backup is too old, or there is none.",
+    };
 
-    public static readonly Cause SlowPeerNetwork = new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
+    public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Look)
+    {
+        RequiredEvidence = "The newest backup is much smaller than the earlier ones.",
+    };
 
-    public static readonly Cause SlowWalFsync =
-        new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk);
+    /// <summary>A member that is down must be started in any case, so that step stays first.</summary>
+    private static bool IsLeaderlessWithAllRunning(IReadOnlyList<Finding> findings, ClusterState state) =>
+        !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
+        && !findings.Any(other => other.Cause == EndpointCauses.Down);
 
-    public static readonly Cause SlowBackendCommit =
-        new("slow_disk", AlertCatalog.BackendCommitSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk);
+    /// <summary>Whether the member that never started explains a lost quorum, or is the only one that is missing.</summary>
+    private static bool IsMissingForQuorum(IReadOnlyList<Finding> findings, ClusterState state) =>
+        (state.View.FailureTolerance < 0 && IsLeaderlessWithAllRunning(findings, state))
+        || (state.View.FailureTolerance <= 0 && findings.All(other => !other.IsFault || other.IsAlwaysConsequence
+            || (other.Endpoint is { } endpoint && state.View.Mismatch.NotInMemberList.Contains(endpoint))));
 
-    public static readonly Cause CpuStarvation = new("cpu_starvation", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
-
-    public static readonly Cause HighPeerRoundTrip = new("slow_peers", AlertCatalog.PeerNetworkSlow, RemediationAction.Look);
-
-    public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Look);
-
-    public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Look);
-
-    public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Look);
-
-    public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Look);
+    private static bool MayKeepMemberDown(IReadOnlyList<Finding> findings, ClusterState state) =>
+        findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
+        && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
+        && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }; // Members on other nodes can restore quorum sooner.
 }

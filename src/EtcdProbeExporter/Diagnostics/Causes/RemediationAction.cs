@@ -22,9 +22,9 @@ internal enum RemediationAction
     /// <summary>Reduce the load.</summary>
     Relieve,
 
-    /// <summary>The problem resolves itself.</summary>
-    Wait,
-
     /// <summary>Investigate, because the remediation is not known yet.</summary>
     Look,
+
+    /// <summary>The problem resolves itself.</summary>
+    Wait,
 }

@@ -8,6 +8,7 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Diagnostics.Degradation;
 using EtcdProbeExporter.Tests.Etcd;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
@@ -20,8 +21,20 @@ public sealed class CauseDefinitionTests
     private static readonly ProbeOperation[] AllOperations =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    internal static IEnumerable<Cause> Definitions => EndpointCauses.All.Concat(ClusterCauses.All)
-        .Concat(typeof(LatentCauses).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
+    internal static IEnumerable<Cause> Latent => typeof(LatentCauses).GetFields().Select(cause => (Cause)cause.GetValue(null)!);
+
+    internal static IEnumerable<Cause> Definitions => [.. EndpointCauses.All, .. ClusterCauses.All, .. DegradationCauses.All, .. Latent];
+
+    [Fact]
+    public void Slow_member_comes_before_a_standing_warning()
+    {
+        var backup = Finding.Create(LatentCauses.BackupOld, null, "the newest backup is old");
+
+        Diagnosis.Diagnose(WithSlowDisk(TestClusters.Healthy(), "m1:2379"), backup).FirstStep!.Cause.Name.Should().Be("slow_disk");
+    }
+
+    [Fact]
+    public void Degradation_has_no_disruptive_step() => DegradationCauses.All.Should().NotContain(cause => cause.IsDisruptive);
 
     /// <summary>The text comes from first-steps.yml and the action from the definition, and they must agree.</summary>
     [Fact]
@@ -299,7 +312,6 @@ public sealed class CauseDefinitionTests
 
         FormatStep(cluster).Should().Be("look ");
         GetCauseAndStep(WithSlowDisk(cluster.State, "m3:2379")).Should().Be(("slow_disk", "relieve disk"));
-        GetCauseAndStep(WithSlowDisk(cluster.State, "m1:2379")).Should().Be(("slow", "look "));
         cluster.FirstStep!.Endpoint.Should().Be("m3:2379");
         new ClusterReport(cluster).Headline.Should().StartWith("m3 is slow");
 
@@ -472,13 +484,13 @@ public sealed class CauseDefinitionTests
         TestClusters.CreateState(
             [first, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))]);
 
-    /// <summary>Adds metrics in which the endpoint's member recently counted a slow fsync.</summary>
+    /// <summary>Adds metrics in which the endpoint's member has slow fsyncs.</summary>
     private static ClusterState WithSlowDisk(ClusterState cluster, string endpoint) => cluster with
     {
         Endpoints =
         [
             .. cluster.Endpoints.Select(e =>
-                e.Label == endpoint ? e with { Probes = e.Probes with { Metrics = new() { HasSlowDiskOperations = true } } } : e),
+                e.Label == endpoint ? e with { Probes = e.Probes with { Metrics = SimulatedCluster.WithFsyncs(1) } } : e),
         ],
     };
 

@@ -22,13 +22,13 @@ public sealed class CauseReferenceTests
     {
         var causes = EndpointCauses.All.DistinctBy(cause => cause.Name).OrderBy(cause => cause.Name, StringComparer.Ordinal)
             .ToLookup(cause => cause.RequiredEvidence.Length > 0);
-        var determined = causes[true].Select(cause => $"| `{cause.Name}` | {cause.RequiredEvidence} | {FormatAction(cause)} |");
         var observed = causes[false].Select(cause => $"| `{cause.Name}` | The endpoint {cause.PresentTense}. |");
+        var cluster = ClusterCauses.All.Select(cause => $"| `{cause.Name}` | The cluster {cause.PresentTense}. | {FormatAction(cause)} |");
         return $"""
             # Cause reference
 
-            This page lists the values of the `cause` label of `etcd_probe_endpoint_cause_info`. Findings about a whole cluster, such as a
-            lost quorum or an expiring certificate, are direct measurements and are not listed.
+            This page lists the values of the `cause` label of `etcd_probe_endpoint_cause_info` and `etcd_probe_cluster_cause_info`. The
+            cluster's label can have any of them: it is the cause of the [first step](operating.md#first-steps).
 
             It is generated from `src/EtcdProbeExporter/Diagnostics/Causes` by `UPDATE_REFERENCE=1 dotnet test --filter CauseReference`.
 
@@ -39,7 +39,29 @@ public sealed class CauseReferenceTests
 
             | Cause | Required evidence | First step |
             |---|---|---|
-            {string.Join('\n', determined)}
+            {FormatRows(causes[true])}
+
+            ## Degradation
+
+            These causes come from [about the last minute](operating.md#degradation) of all members.
+
+            | Cause | Required evidence | First step |
+            |---|---|---|
+            {FormatRows(DegradationCauses.All)}
+
+            ## The whole cluster
+
+            | Cause | Observation | First step |
+            |---|---|---|
+            {string.Join('\n', cluster)}
+
+            ## Problems that do not affect clients yet
+
+            These causes open no incident.
+
+            | Cause | Required evidence | First step |
+            |---|---|---|
+            {FormatRows(CauseDefinitionTests.Latent)}
 
             ## Cause not determined
 
@@ -51,6 +73,9 @@ public sealed class CauseReferenceTests
 
             """;
     }
+
+    private static string FormatRows(IEnumerable<Cause> causes) => string.Join(
+        '\n', causes.DistinctBy(cause => cause.Name).Select(c => $"| `{c.Name}` | {c.RequiredEvidence} | {FormatAction(c)} |"));
 
     private static string FormatAction(Cause cause) =>
         $"`{cause.Action.Label()}`{(cause.Target == RemediationTarget.Nothing ? "" : $" `{cause.Target.Label()}`")}";

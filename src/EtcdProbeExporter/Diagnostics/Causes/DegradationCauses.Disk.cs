@@ -1,0 +1,72 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// A disk that completes its writes, but slowly.
+internal static partial class DegradationCauses
+{
+    public static readonly Cause SlowFsyncs =
+        new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "The member's fsyncs or commits are repeatedly above the alert threshold, and it does not lack CPU.",
+            PresentTense = "has a slow disk",
+            PastTense = "had a slow disk",
+            Specificity = Specificity.Vague,
+            IsDegradation = true,
+        };
+
+    public static readonly Cause SlowCommits = SlowFsyncs with { Alert = AlertCatalog.BackendCommitSlowTicket };
+
+    private static IEnumerable<DegradationEvidence> FindSlowFsyncs(ClusterWindow window) =>
+        FindSlowDisks(window, SlowFsyncs, DiskOperation.WalFsync, _ => true);
+
+    // A commit also does work in memory, so it points to the disk only if fsyncs are slow too, or if it takes far too long for such work.
+    private static IEnumerable<DegradationEvidence> FindSlowCommits(ClusterWindow window) => FindSlowDisks(
+        window,
+        SlowCommits,
+        DiskOperation.BackendCommit,
+        metrics => metrics.WalFsync?.P99 >= SyncedFile.RecommendedMaxP99
+            || MemberThresholds.BackendCommit.EvaluateSustained(metrics.RecentBackendCommit) == Severity.Critical);
+
+    /// <summary>Reports the remaining slow commits without a cause.</summary>
+    private static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
+        from evidence in FindSlowDisks(window, EndpointCauses.Slow, DiskOperation.BackendCommit, _ => true)
+        select evidence with { Finding = evidence.Finding with { Runbook = SlowCommits.Alert.Name } };
+
+    private static IEnumerable<DegradationEvidence> FindSlowDisks(
+        ClusterWindow window, Cause cause, DiskOperation operation, Func<MemberMetricsSummary, bool> pointsToDisk)
+    {
+        var slow = window.Members.Where(member => operation.Threshold.Evaluate(operation.InWindow(member.Metrics)) is not null).ToList();
+        var ongoing = slow.FindAll(member => operation.Threshold.EvaluateSustained(operation.Recent(member.Metrics)) is not null
+            && pointsToDisk(member.Metrics) && !MayBeWaitingForCpu(member, GetLatency(member), window));
+        var scope = slow.Count > 1 && slow.Count == window.State.View.MemberList?.Count ? " on all members" : "";
+        foreach (var suspect in window.SelectSuspects(ongoing, member => GetLatency(member)!.Value.TotalSeconds))
+        {
+            var evidence = CreateEvidence(
+                cause,
+                suspect,
+                slow,
+                $"{operation.Name} is slow{scope}: {FormatLatencies(slow, suspect, GetLatency)} "
+                    + $"(recommended: under {Format(operation.Recommended)})",
+                JoinEvidence($"p99 over {DisplayFormat.FormatDuration(suspect.Metrics.Window)}", DescribeGrowth(suspect)));
+            var level = ongoing.SelectMany(member => new[] { operation.InWindow(member.Metrics), operation.Recent(member.Metrics) })
+                .Min(operation.Threshold.EvaluateSustained)!.Value;
+            yield return new DegradationEvidence(evidence.Finding with { Level = level })
+            {
+                Latency = ongoing.Max(member => GetDiskLatency(member.Metrics.WalFsync, member.Metrics.BackendCommit)),
+                CoveredAlerts = [SlowCommits.Alert],
+            };
+        }
+
+        TimeSpan? GetLatency(MemberWindow member) => operation.InWindow(member.Metrics)?.P99;
+    }
+
+    private static TimeSpan? GetDiskLatency(LatencyHistogram? fsync, LatencyHistogram? commit) => new[] { fsync?.P99, commit?.P99 }.Max();
+
+    /// <summary>Whether the member's metrics show that its disk is far faster than the slow requests.</summary>
+    private static bool HasFastDisk(MemberWindow member, TimeSpan? delay) => member.Metrics.WalFsync is not null
+        && !(8 * GetDiskLatency(member.Metrics.RecentWalFsync, member.Metrics.RecentBackendCommit) > delay);
+}

@@ -1,0 +1,55 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Degradation;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Elections that repeat although no member lacks a resource.
+internal static partial class DegradationCauses
+{
+    private const int MinElections = 3;
+
+    public static readonly Cause RepeatedElections = new("repeated_elections", AlertCatalog.FrequentLeaderChanges, RemediationAction.Look)
+    {
+        RequiredEvidence = "Three elections in about a minute, or two after earlier ones, without an outage or a restart.",
+        PresentTense = "keeps electing leaders",
+        PastTense = "kept electing leaders",
+        Specificity = Specificity.Vague,
+        IsDegradation = true,
+    };
+
+    /// <summary>
+    /// The exporter sees elections sooner, and the members count them all. A restart resets a member's counter, so the median stays low
+    /// during a rolling restart.
+    /// </summary>
+    private static IEnumerable<DegradationEvidence> FindRepeatedElections(ClusterWindow window)
+    {
+        var (state, members) = (window.State, window.Members);
+        var seen = state.RecentElections.Where(at => at > window.OutageEndedAt).ToList();
+        var counted = members.Select(member => member.Metrics.LeaderChanges ?? 0).Order().ElementAtOrDefault((members.Count - 1) / 2);
+
+        // Without quorum, a member keeps raising its term and elects no leader.
+        var isElecting = state.View.HasLeader == true && members.All(member => member.Endpoint.IsResponding);
+        var elections = Math.Max(counted, isElecting ? seen.Count(at => at >= window.Start) : 0);
+        if (elections < (seen.Count > MinElections ? MinElections - 1 : MinElections)
+            || !(state.IsSingleCheck || (seen is [_, .., var last] && last >= window.OngoingAfter)))
+        {
+            return [];
+        }
+
+        var roundTrip = members.SelectMany(member => member.Metrics.PeerRoundTrips).Max(peer => peer.Latency.P99);
+        var period = elections == counted ? members.Max(member => member.Metrics.Window) : state.Probes.TakenAt - window.Start;
+        return
+        [
+            CreateEvidence(
+                RepeatedElections,
+                suspect: null,
+                members,
+                $"elections keep repeating: {elections} in {DisplayFormat.FormatDuration(period)}, with a peer round-trip time of up to "
+                    + Format(roundTrip),
+                $"the WAL fsync p99 is up to {Format(members.Max(member => member.Metrics.WalFsync?.P99))}") with
+            {
+                CoveredAlerts = [AlertCatalog.TermDivergence],
+            },
+        ];
+    }
+}

@@ -1,0 +1,84 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Clients that ask for more than the members can do. A member that is slow for another reason does less work than usual, not more.
+internal static partial class DegradationCauses
+{
+    private const int GrowthFactor = 3;
+
+    /// <summary>An idle member uses about 0.02 cores.</summary>
+    private const double MinBusyCores = 0.15;
+
+    /// <summary>The exporter's own probes stay below this growth, even at a short interval.</summary>
+    private const double MinAddedRequestsPerSecond = 1;
+
+    private const double MinAddedBytesPerSecond = 1e6;
+
+    /// <summary>A key-value response of this size costs about as much CPU as one small request.</summary>
+    private const double BytesPerRequest = 20e3;
+
+    public static readonly Cause ClientLoad = new("client_load", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    {
+        RequiredEvidence = "Requests are slow, and both the member's CPU usage and one kind of client traffic have at least tripled.",
+        PresentTense = "is overloaded by clients",
+        PastTense = "was overloaded by clients",
+        Specificity = Specificity.Vague,
+        IsDegradation = true,
+    };
+
+    // Load that grew does not excuse a disk that is slow enough to page.
+    private static IEnumerable<DegradationEvidence> FindClientLoad(ClusterWindow window)
+    {
+        var busy = window.Members.Where(member => member is { Metrics.RecentActivity: { } now, UsualActivity: { } usual }
+            && now.CpuSeconds >= Math.Max(MinBusyCores, GrowthFactor * usual.CpuSeconds) && FindGrowth(member) is not null).ToList();
+        return !window.IsSlow || FindSlowFsyncs(window).Any(disk => disk.Finding.Level == Severity.Critical) ? [] :
+            from suspect in window.SelectSuspects(busy, member => FindGrowth(member)!.Value.Weight)
+            select CreateEvidence(
+                ClientLoad,
+                suspect,
+                window.Members,
+                $"{suspect.Name} is likely overloaded by clients: {DescribeGrowth(suspect)}",
+                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} "
+                    + "cores") with
+            {
+                NeedsBaseline = true,
+            };
+    }
+
+    private static string DescribeGrowth(MemberWindow member) => FindGrowth(member)?.Text ?? "";
+
+    /// <summary>Returns the kind of client traffic that grew most, or null if none has tripled.</summary>
+    private static (double Weight, string Text)? FindGrowth(MemberWindow member)
+    {
+        if (member is not { Metrics.RecentActivity: { } now, UsualActivity: { } usual })
+        {
+            return null;
+        }
+
+        // etcd counts bytes for all methods together. Few requests with large responses are range reads, if those grew at all.
+        var sent = HasGrown(usual.SentBytes, now.SentBytes, MinAddedBytesPerSecond) ? now.SentBytes - usual.SentBytes : 0;
+        var received = HasGrown(usual.ReceivedBytes, now.ReceivedBytes, MinAddedBytesPerSecond);
+        var (weight, index) = Enumerable.Range(0, ClientActivity.Methods.Length)
+            .Where(i => HasGrown(usual.Requests[i], now.Requests[i], MinAddedRequestsPerSecond))
+            .Select(i => (now.Requests[i] - usual.Requests[i] + (i == ClientActivity.RangeIndex ? sent / BytesPerRequest : 0), i))
+            .DefaultIfEmpty((0, -1)).Max();
+        string[] changes =
+        [
+            index < 0 ? "" : $"{ClientActivity.Methods[index]} requests grew from {DisplayFormat.FormatRounded(usual.Requests[index])} to "
+                + $"{DisplayFormat.FormatRounded(now.Requests[index])} per second",
+            sent == 0 ? "" : DescribeBytes("responses and watch events", usual.SentBytes, now.SentBytes),
+            !received ? "" : DescribeBytes("request data", usual.ReceivedBytes, now.ReceivedBytes),
+        ];
+        return string.Join(", and ", changes.Where(change => change.Length > 0)) is { Length: > 0 } text
+            ? (weight + ((sent + (received ? now.ReceivedBytes : 0)) / BytesPerRequest), text)
+            : null;
+
+        static bool HasGrown(double before, double after, double minimum) => after >= Math.Max(GrowthFactor * before, before + minimum);
+
+        static string DescribeBytes(string subject, double before, double after) =>
+            $"{subject} grew from {DisplayFormat.FormatBytes((long)before)} to {DisplayFormat.FormatBytes((long)after)} per second";
+    }
+}

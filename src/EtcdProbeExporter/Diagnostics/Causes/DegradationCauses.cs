@@ -1,0 +1,54 @@
+using EtcdProbeExporter.Diagnostics.Degradation;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>
+/// The causes that are found by comparing the members over about a minute. This file sets their priority. The other files of the class
+/// define them, one for each resource. None of them has a disruptive step.
+/// </summary>
+internal static partial class DegradationCauses
+{
+    private const int MaxListedValues = 7;
+
+    /// <summary>
+    /// The searches, highest priority first. A cause precedes the causes that it can imitate: load uses up the CPU, a member that lacks CPU
+    /// also looks far away, and each of them can cause elections.
+    /// </summary>
+    private static readonly Func<ClusterWindow, IEnumerable<DegradationEvidence>>[] Searches =
+    [
+        FindClientLoad, FindSlowFsyncs, FindCpuStarvation, FindSlowCommits, FindSlowPeerLink, FindRepeatedElections, FindSlowPeerNetwork,
+        FindSlowRequests, FindSlowBackend,
+    ];
+
+    public static IReadOnlyList<Cause> All => [ClientLoad, SlowFsyncs, CpuStarvation, SlowCommits, SlowPeerLink, RepeatedElections];
+
+    /// <summary>
+    /// Returns the evidence for each cause that has any, best first. Evidence that cannot account for the slow requests comes last.
+    /// </summary>
+    public static IReadOnlyList<IReadOnlyList<DegradationEvidence>> FindEvidence(ClusterWindow window) =>
+    [
+        .. from search in Searches.Index()
+           let found = search.Item(window).Select(evidence => evidence with
+           {
+               Priority = search.Index,
+               DelaysAllWrites = window.IncludesLeaderOrQuorum(evidence.Finding.DegradedEndpoints),
+           }).ToList()
+           where found.Count > 0
+           orderby !found[0].AccountsFor(window)
+           select found,
+    ];
+
+    private static DegradationEvidence CreateEvidence(
+        Cause cause, MemberWindow? suspect, IEnumerable<MemberWindow> degraded, string summary, string evidence = "") =>
+        new(Finding.Create(cause, suspect?.Label, summary, evidence) with { DegradedEndpoints = [.. degraded.Select(m => m.Label)] });
+
+    /// <summary>Lists a latency for each member. The suspect is first and the rest keep their order, so that the text is stable.</summary>
+    private static string FormatLatencies(IEnumerable<MemberWindow> members, MemberWindow suspect, Func<MemberWindow, TimeSpan?> get) =>
+        DisplayFormat.JoinFirst(
+            [.. members.Where(m => get(m) is not null).OrderBy(m => m != suspect).Select(m => $"{m.Name} {Format(get(m))}")],
+            MaxListedValues);
+
+    private static string Format(TimeSpan? latency) => latency is { } known ? DisplayFormat.FormatRoundedLatency(known) : "unknown";
+
+    private static string JoinEvidence(params IEnumerable<string> items) => string.Join("; ", items.Where(item => item.Length > 0));
+}

@@ -1,0 +1,36 @@
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>
+/// The ranking of first steps, most urgent first. Within one rank, the higher severity comes first, then a degradation, then the more
+/// specific cause, and then the quicker <see cref="RemediationAction"/>. Without quorum, severity is ignored, because only the time to
+/// bring a member back matters.
+/// </summary>
+internal enum Urgency
+{
+    /// <summary>Other steps could destroy the only copy of the data.</summary>
+    DataAtRisk,
+
+    /// <summary>The problem keeps failed members from coming back, so their own steps would not work.</summary>
+    BlocksRecovery,
+
+    /// <summary>A fault in etcd that has a known fix.</summary>
+    Repair,
+
+    /// <summary>A fault in the exporter's configuration or environment that has a known fix.</summary>
+    RepairExporter,
+
+    /// <summary>A fault whose step is to investigate or to wait.</summary>
+    Investigate,
+
+    /// <summary>The cluster has no leader, and no other finding explains why.</summary>
+    NoLeader,
+
+    /// <summary>A resource that cannot keep up, and has caused faults.</summary>
+    Degradation,
+
+    /// <summary>A fault that always results from another one.</summary>
+    Consequence,
+
+    /// <summary>A problem that has not caused a fault yet.</summary>
+    Prevention,
+}

@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Degradation;
+
+/// <summary>
+/// Diagnoses degradation from about the last minute. The findings about the latest probes change with every tick while a resource cannot
+/// keep up. The tracker adds one finding for the resource, and marks the findings that it explains as consequences. It is immutable.
+/// </summary>
+internal sealed record DegradationTracker
+{
+    public static readonly DegradationTracker None = new();
+
+    /// <summary>The evidence for the degradation that is being reported, or null if there is none.</summary>
+    public DegradationEvidence? Current { get; private init; }
+
+    /// <summary>The earliest time at which <see cref="Current"/> can have had symptoms.</summary>
+    public Instant SymptomsSince { get; private init; }
+
+    private DegradationEpisode? Episode { get; init; }
+
+    /// <summary>The number of endpoints that had an outage in the previous evaluation.</summary>
+    private int OutageCount { get; init; }
+
+    private Instant OutageEndedAt { get; init; }
+
+    /// <summary>Each endpoint's first measurements in the episode. A long degradation would become usual in the later ones.</summary>
+    private ImmutableDictionary<string, MemberMetricsSummary> Baselines { get; init; } =
+        ImmutableDictionary<string, MemberMetricsSummary>.Empty;
+
+    /// <summary>Returns the next tracker, and the findings with the degradation and its consequences.</summary>
+    public (DegradationTracker Next, List<Finding> Findings) Update(ClusterState state, List<Finding> findings, DegradationTiming timing)
+    {
+        var now = state.Probes.TakenAt;
+        var outages = findings.Where(finding => IsOutage(finding, state)).Select(finding => finding.Endpoint).Distinct().ToList();
+        var next = this with { OutageCount = outages.Count, OutageEndedAt = outages.Count < OutageCount ? now : OutageEndedAt };
+        if (Current is null && !findings.Exists(finding => MayShowDegradation(finding, outages)) && !HasRecentElection(state, timing))
+        {
+            return (next, findings);
+        }
+
+        var window = next.CreateWindow(state, findings, outages, timing);
+        var episode = DegradationEpisode.Update(Episode, DegradationCauses.FindEvidence(window), now, timing);
+        if (episode?.IsActive(now, timing) != true || (episode.Evidence.Finding.Endpoint is { } label && state.FindEndpoint(label) is null))
+        {
+            return (next with { Episode = episode, Current = null, Baselines = Baselines.Clear() }, findings);
+        }
+
+        var evidence = episode.Evidence with { IsStale = now - episode.LastSeenAt >= timing.Confirmation };
+        var others = findings.FindAll(finding => !evidence.Repeats(finding));
+        var consequences = evidence.AccountsFor(window) ? FindConsequences(evidence, others, state) : [];
+        episode = consequences.Concat(findings.Except(others)).Any(f => f.IsFault) ? episode with { LastFaultAt = now } : episode;
+        var root = CreateFinding(episode, consequences, now, timing);
+        next = next with
+        {
+            Episode = episode,
+            Current = evidence,
+            SymptomsSince = episode.Since - timing.Window,
+            Baselines = window.Members.Where(member => evidence.NeedsBaseline && member.UsualActivity is not null)
+                .ToImmutableDictionary(member => member.Label, member => member.Baseline ?? member.Metrics),
+        };
+        return (next, [root, .. others.Select(finding => consequences.Contains(finding) ? finding with { CausedBy = root } : finding)]);
+    }
+
+    /// <summary>Spares a cluster that is healthy, or only lacks a member, the cost of building a window.</summary>
+    private static bool MayShowDegradation(Finding finding, List<string?> outages) =>
+        finding.AlertsIfLasting || (finding is { Cause.IsSymptomOf: not null, Endpoint: not null } && !outages.Contains(finding.Endpoint));
+
+    private static bool HasRecentElection(ClusterState state, DegradationTiming timing) =>
+        state.RecentElections is [.., var last] && state.Probes.TakenAt - last < timing.Window;
+
+    /// <summary>Whether the finding is about a member that is out of service for a reason of its own.</summary>
+    private bool IsOutage(Finding finding, ClusterState state) =>
+        finding is { IsFault: true, Cause: { } cause } && state.FindEndpoint(finding.Endpoint) is { Traits.IsUsable: false } endpoint
+        && (endpoint.Traits.HasNoResponse || cause.IsDetermined) && Current?.Explains(finding, state) != true;
+
+    private ClusterWindow CreateWindow(ClusterState state, List<Finding> findings, List<string?> outages, DegradationTiming timing)
+    {
+        var now = state.Probes.TakenAt;
+        var (start, ongoingAfter) = (Instant.Max(OutageEndedAt, now - timing.Window), now - timing.Confirmation);
+        var members = state.Endpoints.Where(e => e.State != EndpointState.Foreign).DistinctBy(e => (object?)e.LastMemberId ?? e.Label)
+            .Select(e => MemberWindow.Create(e, state, outages.Contains(e.Label) ? now : start, ongoingAfter) with
+            {
+                Baseline = Baselines.GetValueOrDefault(e.Label),
+            });
+        return new ClusterWindow(state, findings, [.. members])
+        {
+            Start = start,
+            OutageEndedAt = OutageEndedAt,
+            OngoingAfter = ongoingAfter,
+        };
+    }
+
+    /// <summary>A lost quorum and the like follow from the degradation only if no member has failed for another reason.</summary>
+    private static List<Finding> FindConsequences(DegradationEvidence evidence, List<Finding> findings, ClusterState state)
+    {
+        var explained = findings.FindAll(finding => evidence.Explains(finding, state));
+        return findings.Except(explained).Any(finding => finding is { IsFault: true, IsAlwaysConsequence: false })
+            ? explained.FindAll(finding => !finding.IsAlwaysConsequence)
+            : explained;
+    }
+
+    private static Finding CreateFinding(DegradationEpisode episode, List<Finding> consequences, Instant now, DegradationTiming timing)
+    {
+        var (finding, age, quietPeriod) = (episode.Evidence.Finding, now - episode.LastSeenAt, episode.GetQuietPeriod(timing));
+        finding = age < timing.Confirmation ? finding : finding with
+        {
+            Level = Severity.Warning,
+            Summary = $"{finding.Summary}, last observed {DisplayFormat.FormatDuration(age)} ago",
+            Evidence = $"it counts as resolved after {DisplayFormat.FormatDuration(quietPeriod)} without a recurrence",
+        };
+        return finding with
+        {
+            Level = consequences.Append(finding).Min(f => f.Level),
+            IsFault = now - episode.LastFaultAt < quietPeriod,
+        };
+    }
+}

@@ -1,0 +1,76 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Diagnostics.Degradation;
+
+/// <summary>One member's part of a <see cref="ClusterWindow"/>: its own measurements, and the probes through it that were slow.</summary>
+/// <param name="Name">The member's name, or its endpoint if the name is unknown.</param>
+internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
+{
+    private static readonly MemberMetricsSummary NoMetrics = new();
+
+    public string Label => Endpoint.Label;
+
+    /// <summary>The member's own measurements. All values are null if its metrics cannot be read.</summary>
+    public MemberMetricsSummary Metrics => Endpoint.Probes.Metrics ?? NoMetrics;
+
+    /// <summary>The member's measurements at the start of the degradation, whose usual values predate it. Null if unknown.</summary>
+    public MemberMetricsSummary? Baseline { get; init; }
+
+    public ClientActivity? UsualActivity => Baseline?.UsualActivity ?? Metrics.UsualActivity;
+
+    public TimeSpan? UsualRoundTrip => Baseline?.UsualPeerRoundTrip ?? Metrics.UsualPeerRoundTrip;
+
+    /// <summary>The puts and linearizable reads in the window that were slow, timed out or found no leader.</summary>
+    public IReadOnlyList<ProbeResult> SlowRequests { get; private init; } = [];
+
+    /// <summary>Whether slow requests are a pattern that has not ended.</summary>
+    public bool IsSlow { get; private init; }
+
+    /// <summary>The median latency of the last three linearizable reads, which wait for the leader to confirm its quorum.</summary>
+    public TimeSpan? LinearizableRead { get; private init; }
+
+    /// <summary>The median latency of the last three serializable reads, which the member serves alone.</summary>
+    public TimeSpan? SerializableRead { get; private init; }
+
+    /// <summary>The fastest of those serializable reads. It is an upper bound of the round-trip time from the exporter.</summary>
+    public TimeSpan? FastestRead { get; private init; }
+
+    /// <summary>Whether serializable reads, which no peer can delay, were slow about as often as the other requests.</summary>
+    public bool HasSlowLocalReads { get; private init; }
+
+    /// <param name="start">The start of the window.</param>
+    /// <param name="ongoingAfter">The time after which a slow request shows that the pattern has not ended.</param>
+    public static MemberWindow Create(EndpointHealth endpoint, ClusterState state, Instant start, Instant ongoingAfter)
+    {
+        var (gets, localGets) = (GetResults(ProbeOperation.Get), GetResults(ProbeOperation.GetLocal));
+        var (usualGet, usualLocalGet) = (GetFastest(gets) ?? TimeSpan.Zero, GetFastest(localGets) ?? TimeSpan.Zero);
+        var slow = GetResults(ProbeOperation.Put).Where(put => IsSlowRequest(put, put.BaselineLatency))
+            .Concat(gets.Where(get => IsSlowRequest(get, 2 * usualGet))).ToList();
+        return new MemberWindow(endpoint, DisplayFormat.GetShortName(endpoint.Probes, state.View))
+        {
+            SlowRequests = slow,
+            IsSlow = slow.Count >= (state.IsSingleCheck ? 2 : SlowPutHistory.MinRepeated) && slow.Exists(r => r.EndedAt >= ongoingAfter),
+            LinearizableRead = GetMedian(gets.TakeLast(3)),
+            SerializableRead = GetMedian(localGets.TakeLast(3)),
+            FastestRead = GetFastest(localGets.TakeLast(3)),
+            HasSlowLocalReads = 4 * localGets.Count(get => IsSlowRequest(get, 2 * usualLocalGet)) > slow.Count,
+        };
+
+        static TimeSpan? GetFastest(IEnumerable<ProbeResult> results) => results.Where(r => r.Succeeded).Min(r => (TimeSpan?)r.Duration);
+
+        IReadOnlyList<ProbeResult> GetResults(ProbeOperation operation) => endpoint.Probes.FindOperation(operation)?.RecentResults ?? [];
+
+        bool IsSlowRequest(ProbeResult result, TimeSpan usual) => result.SentAt >= start && result switch
+        {
+            { Succeeded: true } => !result.IsThrottled && result.Duration - usual >= SlowPutHistory.DelayedLatency,
+            _ => result.Failure is FailureReason.Timeout or FailureReason.NoLeader or FailureReason.LeaderChanged,
+        };
+    }
+
+    /// <summary>Returns the median duration, or null if there is no result.</summary>
+    public static TimeSpan? GetMedian(IEnumerable<ProbeResult> results) =>
+        results.Select(result => result.Duration).Order().ToList() is { Count: > 0 } durations ? durations[durations.Count / 2] : null;
+}

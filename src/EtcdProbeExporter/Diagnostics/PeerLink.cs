@@ -1,0 +1,35 @@
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>The round-trip time that one member has measured to another within its window.</summary>
+internal sealed record PeerLink(ulong From, ulong To, TimeSpan RoundTrip, bool IsAboveThreshold)
+{
+    private const int MaxListedLinks = 7;
+
+    /// <summary>Returns the links between current members, slowest first, with the slower direction of each pair.</summary>
+    public static List<PeerLink> FindAll(ClusterState state) =>
+    [
+        .. (from endpoint in state.Endpoints
+            where endpoint is { LastMemberId: not null, State: not EndpointState.Foreign }
+            from peer in endpoint.Probes.Metrics?.PeerRoundTrips ?? []
+            where !peer.IsSinceStart && state.View.MemberList?.Any(listed => listed.Id == peer.PeerId) != false
+            orderby peer.Latency.P99 descending
+            let isAboveThreshold = MemberThresholds.EvaluatePeerRoundTrip(peer) is not null
+            select new PeerLink(endpoint.LastMemberId!.Value, peer.PeerId, peer.Latency.P99!.Value, isAboveThreshold))
+            .DistinctBy(link => (Math.Min(link.From, link.To), Math.Max(link.From, link.To))),
+    ];
+
+    /// <summary>Formats links as <c>m0 to m2 210 ms, m1 to m2 200 ms</c>, ordered by name.</summary>
+    public static string Format(IEnumerable<PeerLink> links, ClusterState state) =>
+        DisplayFormat.JoinFirst([.. links.Select(link => link.Format(state)).Order(StringComparer.Ordinal)], MaxListedLinks);
+
+    public bool Connects(ulong? member) => From == member || To == member;
+
+    private string Format(ClusterState state)
+    {
+        var names = new[] { From, To }.Select(id => MemberNames.Format(id, state.View.MemberList)).Order(StringComparer.Ordinal);
+        return $"{string.Join(" to ", names)} {DisplayFormat.FormatRoundedLatency(RoundTrip)}";
+    }
+}

@@ -1,0 +1,143 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>Tests which cause and member the figures of half a minute select.</summary>
+public sealed class DegradationCauseTests
+{
+    private static readonly MemberMetricsSummary Normal = Healthy.Metrics;
+
+    private readonly SimulatedCluster _cluster = new();
+
+    [Fact]
+    public void Starved_leader_is_named_although_it_also_looks_far_away()
+    {
+        var follower = new SimulatedMember(0.8, 0.4) { Metrics = WithPeers((1, 0.04)) };
+        var leader = new SimulatedMember(0.8, 0.4, 0.1)
+        {
+            Metrics = WithPeers((2, 0.07), (3, 0.07)) with { ResponseTime = Seconds(0.577) },
+        };
+
+        Diagnose(leader, follower, follower).Should()
+            .Be(("cpu_starvation", "m1", "m1 likely lacks CPU: it serves its metrics from memory in 580 ms (other members: up to 10 ms)"));
+    }
+
+    [Fact]
+    public void Slow_path_from_the_exporter_is_not_a_lack_of_CPU() =>
+        Diagnose(Healthy, new(0.4, 0.4, 0.4) { Metrics = Normal with { ResponseTime = Seconds(0.41) } }, Healthy).Cause.Should().Be("slow");
+
+    [Fact]
+    public void Saturated_link_is_that_of_the_member_that_all_slow_round_trips_have_in_common()
+    {
+        var other = Healthy with { Metrics = WithPeers((3, 0.2)) };
+
+        var (cause, member, summary) = Diagnose(other, other, new(5, 5) { Metrics = WithPeers((1, 0.2), (2, 0.2)) });
+
+        (cause, member).Should().Be(("slow_peer_link", "m3"));
+        summary.Should().EndWith("round-trip time m1 to m3 200 ms, m2 to m3 200 ms (usual: 1 ms)");
+    }
+
+    [Theory]
+    [InlineData(0.001, "slow_peer_link")]
+    [InlineData(0.3, "slow")] // The leader's own reads are slow too, which has many possible causes.
+    public void Slow_linearizable_reads_through_one_follower_point_to_its_link(double leaderRead, string cause) =>
+        Diagnose(new(Get: leaderRead), new(0.4, 0.3), Healthy).Cause.Should().Be(cause);
+
+    [Fact]
+    public void Member_that_keeps_losing_all_its_peers_has_an_unreliable_link()
+    {
+        var other = Healthy with { Metrics = Normal with { PeerDisconnects = 2 } };
+
+        Diagnose(other, other, new(0.4) { Metrics = Normal with { PeerDisconnects = 4 } }).Summary.Should()
+            .Be("the peer link of m3 is slow or unreliable: it lost the connections to its peers 2 times in 1 min");
+    }
+
+    [Fact]
+    public void Steady_distance_between_the_members_is_not_a_degradation()
+    {
+        var member = new SimulatedMember(0.09, 0.16) { Metrics = WithPeers((1, 0.16)) with { UsualPeerRoundTrip = Seconds(0.15) } };
+        var leader = Healthy with { Metrics = Normal with { UsualPeerRoundTrip = Seconds(0.15) } };
+
+        new SimulatedCluster(leader, member, member).Run(30, leader, member, member)[^1].FirstStep.Should().BeNull();
+    }
+
+    [Theory]
+    [InlineData("Txn", 2000, 0, "Txn requests grew from 0 to 2000 per second")]
+    [InlineData(
+        "Range", 5, 80e6, "Range requests grew from 0 to 5 per second, and responses and watch events grew from 0 B to 80 MB per second")]
+    public void Client_load_names_the_kind_of_request_that_grew(string method, double rate, double sentBytes, string growth)
+    {
+        var requests = Idle.Requests.SetItem(ClientActivity.Methods.IndexOf("Put"), 20)
+            .SetItem(ClientActivity.Methods.IndexOf(method), rate);
+        var busy = Normal with { RecentActivity = new(1.5, sentBytes, 0, requests), MeanGcPause = Seconds(0.03) };
+
+        Diagnose(Healthy, new(0.4, 0.3, 0.3) { Metrics = busy }, Healthy).Should()
+            .Be(("client_load", "m2", $"m2 is likely overloaded by clients: {growth}"));
+    }
+
+    [Fact]
+    public void Client_load_is_still_named_when_the_members_history_holds_nothing_else()
+    {
+        var load = new ClientActivity(1.5, 0, 0, Idle.Requests.SetItem(ClientActivity.RangeIndex, 900));
+        _cluster.Run(30, new(0.4) { Metrics = Normal with { RecentActivity = load } }, Healthy, Healthy);
+
+        _cluster.Run(600, new(0.4) { Metrics = Normal with { RecentActivity = load, UsualActivity = load } }, Healthy, Healthy)
+            .Should().OnlyContain(diagnosis => diagnosis.FirstStep!.Cause.Name == "client_load");
+    }
+
+    [Theory]
+    [InlineData(14, "elections keep repeating: 14 in 1 min, with a peer round-trip time of up to 90 ms")]
+    [InlineData(0, "elections keep repeating: 6 in 1 min, with a peer round-trip time of up to 90 ms")]
+    public void Repeated_elections_show_their_rate_and_the_round_trip_time(int counted, string summary)
+    {
+        var member = Healthy with { Metrics = WithPeers((1, 0.09)) with { LeaderChanges = counted } };
+        _cluster.HoldsElections = true;
+
+        Diagnose(Healthy with { Metrics = Normal with { LeaderChanges = counted } }, member, member).Should()
+            .Be(("repeated_elections", "", summary));
+    }
+
+    [Fact]
+    public void Elections_of_a_rolling_restart_are_not_a_degradation()
+    {
+        foreach (var restarted in new[] { 1, 2, 1, 2 })
+        {
+            _cluster.HoldsElections = true;
+            _cluster.Run(5, [.. Enumerable.Range(0, 3).Select(i => i == restarted ? Down : Healthy)]);
+            _cluster.HoldsElections = false;
+
+            _cluster.Run(5, Healthy, Healthy, Healthy)[0].FirstStep.Should().BeNull();
+        }
+    }
+
+    [Fact]
+    public void Slightly_slow_disk_does_not_explain_timeouts()
+    {
+        var member = new SimulatedMember(5) { Metrics = WithFsyncs(0.03) };
+
+        Diagnose(member, member, member).Cause.Should().Be("nothing_committed");
+    }
+
+    [Fact]
+    public void Undetermined_cause_says_what_the_figures_rule_out()
+    {
+        var diagnosis = _cluster.Run(30, new(2), new(2), new(2))[^1];
+
+        diagnosis.FirstStep!.Text.Should().StartWith("Cause not determined.");
+        diagnosis.MostUrgent!.Evidence.Should()
+            .EndWith("the members' metrics rule out a lack of CPU (metrics served in up to 10 ms), increased client load and elections");
+        diagnosis.FormatFindings().Should().ContainSingle().Which.Consequences.Should().HaveCount(2);
+    }
+
+    private static MemberMetricsSummary WithPeers(params (ulong Id, double Seconds)[] peers) =>
+        Normal with { PeerRoundTrips = [.. peers.Select(peer => new PeerRoundTrip(peer.Id, Peer((peer.Seconds, 4))))] };
+
+    private (string? Cause, string? Member, string? Summary) Diagnose(params SimulatedMember[] members) =>
+        _cluster.Run(30, members)[^1] is { FirstStep: { } step, MostUrgent: Finding finding }
+            ? (step.Cause.Name, step.Member, finding.Summary)
+            : default;
+}

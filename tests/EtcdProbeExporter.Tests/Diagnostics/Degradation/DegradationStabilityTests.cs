@@ -1,0 +1,179 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>Tests that the diagnosis of a degradation stays the same while it lasts, and that it hides no outage.</summary>
+public sealed class DegradationStabilityTests
+{
+    private static readonly SimulatedMember SlowDisk = new(2) { Metrics = WithFsyncs(1) };
+    private static readonly SimulatedMember VerySlowDisk = new(5, 5) { Metrics = WithFsyncs(8) };
+
+    private readonly SimulatedCluster _cluster = new();
+
+    [Fact]
+    public void Changing_states_on_slow_disks_are_one_finding_and_one_fault()
+    {
+        var stalled = SlowDisk with { Put = 5, State = EndpointState.WriteStalled, Stall = StallLocation.Backend };
+        _cluster.Run(5, Healthy, stalled with { Metrics = Healthy.Metrics }, Healthy);
+
+        var diagnoses = Repeat(5, () =>
+        [
+            .. _cluster.Run(10, SlowDisk, stalled, VerySlowDisk),
+            .. _cluster.Run(10, SlowDisk, SlowDisk, VerySlowDisk with { Stall = StallLocation.Disk }),
+        ]);
+
+        GetSteps(diagnoses).Should().Equal("slow_disk m3");
+        diagnoses.Should().AllSatisfy(diagnosis => diagnosis.FormatFindings().Should().ContainSingle());
+        _cluster.Incident!.Sentence.Should()
+            .StartWith("WAL fsync is slow on all members: m3 8 s, m1 1 s, m2 1 s (recommended: under 10 ms).");
+        _cluster.Incident.Faults.Where(fault => fault.Endpoint is not null).Should().ContainSingle()
+            .Which.Since.Should().Be(_cluster.Incident.Began);
+    }
+
+    [Fact]
+    public void Disks_that_take_turns_being_the_slowest_keep_the_step()
+    {
+        var slower = SlowDisk with { Metrics = WithFsyncs(2.5) };
+
+        GetSteps(Repeat(3, () => [.. _cluster.Run(30, SlowDisk, slower, SlowDisk), .. _cluster.Run(30, SlowDisk, SlowDisk, slower)]))
+            .Should().Equal("slow_disk m2");
+    }
+
+    [Fact]
+    public void Much_slower_disk_takes_over_after_three_intervals()
+    {
+        _cluster.Run(30, SlowDisk, Healthy, Healthy);
+
+        _cluster.Run(20, SlowDisk, Healthy, VerySlowDisk).Select(d => d.FirstStep!.Member).Should().Equal("m1", "m1", "m1", "m3");
+    }
+
+    [Fact]
+    public void Degradation_is_resolved_after_a_quiet_minute()
+    {
+        _cluster.Run(30, Healthy, SlowDisk, Healthy);
+
+        var quiet = _cluster.Run(70, Healthy, Healthy with { State = EndpointState.Slow }, Healthy);
+
+        GetSteps(quiet[..11]).Should().Equal("slow_disk m2");
+        quiet[10].MostUrgent!.Text.Should().EndWith("last observed 55 s ago; it counts as resolved after 1 min without a recurrence");
+        quiet[^1].FirstStep!.Action.Should().Be(RemediationAction.Wait);
+    }
+
+    [Fact]
+    public void Fault_that_has_returned_is_reported_through_its_pauses()
+    {
+        RunPeriod();
+
+        GetSteps(Repeat(3, RunPeriod)).Should().Equal("slow_disk m2");
+
+        List<Diagnosis> RunPeriod() => [.. _cluster.Run(15, Healthy, SlowDisk, Healthy), .. _cluster.Run(105, Healthy, Healthy, Healthy)];
+    }
+
+    [Fact]
+    public void Round_trip_time_that_lingers_between_bursts_of_load_does_not_take_over()
+    {
+        var far = Healthy.Metrics with { PeerRoundTrips = [new(1, Peer((0.25, 2))), new(3, Peer((0.25, 2)))] };
+        var load = new ClientActivity(1.5, 0, 0, Idle.Requests.SetItem(ClientActivity.RangeIndex, 900));
+
+        var diagnoses = Repeat(4, () =>
+        [
+            .. _cluster.Run(25, Healthy, new(0.9, 0.9) { Metrics = far with { RecentActivity = load } }, Healthy),
+            .. _cluster.Run(25, Healthy, new(0.2, 0.2) { Metrics = far }, Healthy),
+        ]);
+
+        GetSteps(diagnoses.Skip(1)).Should().Equal("client_load m2");
+    }
+
+    [Fact]
+    public void Two_hiccups_are_not_a_lasting_degradation()
+    {
+        _cluster.Run(5, Healthy, SlowDisk, Healthy);
+        _cluster.Run(200, Healthy, Healthy, Healthy);
+        _cluster.Run(5, Healthy, SlowDisk, Healthy);
+
+        _cluster.Run(15, Healthy, Healthy, Healthy)[^1].FirstStep.Should().BeNull();
+    }
+
+    [Fact]
+    public void Incident_closes_although_a_slightly_slow_disk_remains()
+    {
+        var member = Healthy with { Metrics = WithFsyncs(0.03) };
+        _cluster.Run(30, member, member with { Put = 0.2, State = EndpointState.Slow }, member);
+        _cluster.Incident!.Ended.Should().BeNull();
+
+        _cluster.Run(120, member, member, member)[^1].FirstStep!.Cause.Name.Should().Be("slow_disk");
+
+        _cluster.Incident.Ended.Should().NotBeNull();
+    }
+
+    [Fact]
+    public void Degraded_follower_does_not_explain_lasting_stalls_of_the_other_members()
+    {
+        _cluster.Run(60, Healthy, VerySlowDisk, Healthy);
+
+        _cluster.Run(20, new(5, 5), VerySlowDisk, new(5, 5))[^1].FirstStep!.Cause.Name.Should().Be("nothing_committed");
+    }
+
+    [Fact]
+    public void Degradation_that_has_ended_does_not_explain_a_lasting_stall()
+    {
+        _cluster.Run(60, Healthy, SlowDisk, Healthy);
+        _cluster.Run(20, Healthy, Healthy, Healthy);
+
+        GetSteps(_cluster.Run(20, Healthy, new(5, 5) { Stall = StallLocation.Backend }, Healthy)[^1..]).Should().Equal("backend_hangs m2");
+    }
+
+    [Fact]
+    public void Member_that_goes_down_during_a_degradation_comes_first_at_once()
+    {
+        _cluster.Run(60, Healthy, VerySlowDisk, Healthy);
+
+        var diagnosis = _cluster.Run(5, Healthy, VerySlowDisk, Down)[0];
+
+        (diagnosis.FirstStep!.Cause.Name, diagnosis.FirstStep.Endpoint).Should().Be(("down", "m3:2379"));
+        diagnosis.Findings.Where(finding => finding.Endpoint is null).Should().NotBeEmpty().And.OnlyContain(f => f.CausedBy == null);
+    }
+
+    [Fact]
+    public void Hung_disk_of_another_member_is_reported_at_once()
+    {
+        _cluster.Run(60, Healthy, SlowDisk, Healthy);
+
+        GetSteps(_cluster.Run(5, Healthy, SlowDisk, new(5, 5) { Stall = StallLocation.Disk })).Should().Equal("disk_hangs m3");
+    }
+
+    [Theory]
+    [InlineData(8, "slow_disk", nameof(RemediationAction.Relieve))]
+    [InlineData(20, "disk_hangs", nameof(RemediationAction.Stop))]
+    public void Slow_disk_leads_to_a_stop_only_when_its_fsyncs_no_longer_complete(int secondsSinceFsync, string cause, string action)
+    {
+        var stalled = VerySlowDisk with { Stall = StallLocation.Disk };
+        _cluster.Run(60, Healthy, stalled, Healthy).Should().NotContain(d => d.Findings.Any(f => f.Step!.Action == RemediationAction.Stop));
+
+        var metrics = stalled.Metrics with { TimeSinceFsync = Seconds(secondsSinceFsync) };
+        var step = _cluster.Run(5, Healthy, stalled with { Metrics = metrics }, Healthy)[0].FirstStep!;
+
+        (step.Cause.Name, step.Action.ToString()).Should().Be((cause, action));
+    }
+
+    [Fact]
+    public void Requests_that_failed_during_an_outage_are_no_evidence_afterward()
+    {
+        _cluster.Run(30, Healthy, new(5, 5, 5) { State = EndpointState.Unresponsive, Stall = null }, Healthy);
+
+        var resumed = Healthy with { Metrics = Healthy.Metrics with { MeanGcPause = Seconds(1), SlowWatchers = 1 } };
+
+        _cluster.Run(15, Healthy, resumed, Healthy).Should().OnlyContain(diagnosis => diagnosis.FirstStep == null);
+    }
+
+    private static List<Diagnosis> Repeat(int count, Func<List<Diagnosis>> run) => [.. Enumerable.Range(0, count).SelectMany(_ => run())];
+
+    private static IEnumerable<string> GetSteps(IEnumerable<Diagnosis> diagnoses) =>
+        diagnoses.Select(diagnosis => $"{diagnosis.FirstStep?.Cause.Name} {diagnosis.FirstStep?.Member}").Distinct();
+}

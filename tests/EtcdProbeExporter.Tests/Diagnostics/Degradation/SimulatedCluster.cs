@@ -1,0 +1,107 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>
+/// Diagnoses three members once per probe interval, at the default settings, and tracks their incident. m1 is the leader. The cluster
+/// starts after a healthy minute.
+/// </summary>
+internal sealed class SimulatedCluster
+{
+    public static readonly ClientActivity Idle = ClientActivity.Zero with { CpuSeconds = 0.02 };
+
+    private static readonly TimeSpan Interval = Seconds(5);
+
+    private readonly List<ProbeResult>[] _results = [[], [], []];
+    private readonly List<Instant> _elections = [];
+    private readonly (EndpointState State, Instant Since)[] _states = new (EndpointState, Instant)[3];
+    private DisruptionMemory _memory = DisruptionMemory.None;
+    private IncidentTracker _tracker = new(10 * Interval);
+    private Instant _now = At(1000);
+
+    /// <param name="members">How the members behave in the first minute. By default, they are healthy and close to each other.</param>
+    public SimulatedCluster(params SimulatedMember[] members) => Run(60, members.Length > 0 ? members : [new(), new(), new()]);
+
+    public Incident? Incident => _tracker.Incident;
+
+    /// <summary>Whether the exporter sees an election in each interval.</summary>
+    public bool HoldsElections { get; set; }
+
+    /// <summary>Returns the figures of an idle member whose fsyncs take the given number of seconds.</summary>
+    public static MemberMetricsSummary WithFsyncs(double seconds) => new()
+    {
+        Window = Seconds(60),
+        WalFsync = Disk((seconds, 20)),
+        RecentWalFsync = Disk((seconds, 4)),
+        TimeSinceFsync = TimeSpan.Zero,
+        ResponseTime = Seconds(0.01),
+        LatestResponseTime = Seconds(0.01),
+        UsualPeerRoundTrip = Seconds(0.001),
+        RecentActivity = Idle,
+        UsualActivity = Idle,
+        LeaderChanges = 0,
+        PeerDisconnects = 0,
+    };
+
+    /// <summary>Runs for the given time, and returns the diagnosis of each interval.</summary>
+    public List<Diagnosis> Run(int seconds, params SimulatedMember[] members) =>
+        [.. Enumerable.Range(0, seconds / 5).Select(_ => Diagnose(members))];
+
+    private Diagnosis Diagnose(SimulatedMember[] members)
+    {
+        _now += Interval;
+        _elections.AddRange(HoldsElections ? [_now] : []);
+        var endpoints = members.Select(Probe).ToList();
+        var snapshot = TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Probes)]) with
+        {
+            TakenAt = _now,
+            TakenAtUtc = TestClusters.Now + (_now - Instant.Origin),
+        };
+        var state = new ClusterState(snapshot, endpoints, ClusterView.Create(endpoints), SplitBrainStatus.None)
+        {
+            RecentElections = [.. _elections],
+        };
+        var diagnosis = Diagnosis.Diagnose(state, _memory);
+        _memory = diagnosis.Memory;
+        _tracker = _tracker.Update(diagnosis, new EvaluationDelta([], Interval, default) { TotalElapsed = Interval });
+        return diagnosis;
+    }
+
+    private EndpointHealth Probe(SimulatedMember member, int index)
+    {
+        var isDown = member.State == EndpointState.Unreachable;
+        var probes = TestClusters.CreateEndpoint(index + 1, isDown ? null : TestMembers.Status((ulong)index + 1, 1));
+        var operations = probes.Operations.Select(operation =>
+        {
+            var result = member.Probe(operation.Operation, _now);
+            _results[index].Add(result);
+            var results = _results[index].FindAll(r => r.Operation == operation.Operation);
+            var ticks = results.TakeLast(10)
+                .Select(r => new TickRecord(r.Succeeded ? TickOutcome.Succeeded : TickOutcome.TimedOut, r.SentAt));
+            return operation with
+            {
+                Last = result,
+                RecentResults = results,
+                RecentTicks = [.. ticks],
+                SlowPuts = results.Aggregate(default(SlowPutHistory), (puts, put) => puts.Add(put)),
+            };
+        });
+        _states[index] = _states[index].State == member.State ? _states[index] : (member.State, _now);
+        probes = probes with { Operations = [.. operations], Metrics = isDown ? null : member.Metrics with { SampledAt = _now } };
+        return new EndpointHealth(probes, member.State)
+        {
+            Stall = member.Stall,
+            EnteredAt = _states[index].Since,
+            StateDuration = _now - _states[index].Since,
+        };
+    }
+}
