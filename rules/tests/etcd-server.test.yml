@@ -74,7 +74,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is high."
-              description: "Member a:2379 (m1, node a, cluster prod): p99 WAL fsync latency is at least 32ms over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 WAL fsync latency is at least 32ms over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
@@ -151,7 +151,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member a:2379 (m1, node a, cluster prod): p99 WAL fsync latency is at least 512ms over the last 5 minutes (threshold 500ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 WAL fsync latency is at least 512ms over the last 5 minutes (threshold 500ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
@@ -228,7 +228,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is high."
-              description: "Member a:2379 (m1, node a, cluster prod): p99 backend commit latency is at least 32ms over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 backend commit latency is at least 32ms over the last 5 minutes (threshold 25ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
@@ -305,7 +305,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is very high."
-              description: "Member a:2379 (m1, node a, cluster prod): p99 backend commit latency is at least 256ms over the last 5 minutes (threshold 250ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 backend commit latency is at least 256ms over the last 5 minutes (threshold 250ms). Do now: Reduce other I/O on the disk of node a. If member m1 is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
@@ -350,7 +350,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member a:2379 (node a, job etcd): p99 WAL fsync latency is at least 512ms over the last 5 minutes (threshold 500ms). Do now: Reduce other I/O on the disk of node a. If member a:2379 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              description: "Member a:2379 (node a, job etcd): p99 WAL fsync latency is at least 512ms over the last 5 minutes (threshold 500ms). Do now: Reduce other I/O on the disk of node a. If member a:2379 is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
   - name: 'EtcdDiskStalled fires when fsyncs stop on one member while the cluster commits'

@@ -105,7 +105,9 @@ public sealed class StallTests
             });
             if (!isLeader) // A slow leader may make other members slow before it is reported itself.
             {
-                await IncidentQueries.WaitForCauseAsync(exporter, slow, "slow", "is slow");
+                var incident = (await IncidentQueries.GetLatestAsync(exporter))!;
+                (incident.Cause.Cause, incident.Cause.Endpoint).Should().Be(("slow_disk", slow.Endpoint));
+                incident.Sentence.Should().StartWith($"WAL fsync is slow: {slow.Name} ");
             }
 
             (await exporter.GetFindingsAsync()).Should()

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Monitoring;
 /// <summary>Decides when a member's metrics are due. These are pure functions.</summary>
 internal static class SamplingPolicy
 {
-    /// <summary>The interval while all is well. It exceeds a minute, so that scrapes at a 1m interval replace every fetch.</summary>
+    /// <summary>The interval for a healthy cluster. It exceeds a minute, so that scrapes at a 1m interval replace every fetch.</summary>
     public static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(65);
 
     /// <summary>The p99 disk latency from which a cluster is sampled often. It must not exceed the default alert thresholds.</summary>

@@ -45,7 +45,7 @@ internal static partial class DegradationCauses
         MemberThresholds.HasLongGcPauses(member.Metrics) || RespondsSlowly(member, member.Metrics.ResponseTime, window);
 
     /// <summary>
-    /// Whether a lack of CPU could account for a latency. One slow response is enough to withhold blame from the disk or the network. A
+    /// Whether a lack of CPU could account for a latency. One slow response is enough not to blame the disk or the network. A
     /// slow disk can also prolong a GC pause, so a far higher latency has its own cause.
     /// </summary>
     private static bool MayBeWaitingForCpu(MemberWindow member, TimeSpan? latency, ClusterWindow window) =>

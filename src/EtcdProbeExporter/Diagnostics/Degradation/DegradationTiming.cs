@@ -11,6 +11,6 @@ internal readonly record struct DegradationTiming(TimeSpan Interval)
     /// <summary>The time whose probes are evaluated, and the shortest quiet period. It is one minute by default.</summary>
     public TimeSpan Window => 4 * Confirmation;
 
-    /// <summary>How long an episode is remembered, so that its return is recognized. It is five minutes by default.</summary>
+    /// <summary>How long a degradation is remembered, so that its return is recognized. It is five minutes by default.</summary>
     public TimeSpan Retention => 5 * Window;
 }

@@ -21,14 +21,14 @@ internal sealed record DegradationTracker
     /// <summary>The earliest time at which <see cref="Current"/> can have had symptoms.</summary>
     public Instant SymptomsSince { get; private init; }
 
-    private DegradationEpisode? Episode { get; init; }
+    private TrackedDegradation? Tracked { get; init; }
 
     /// <summary>The number of endpoints that had an outage in the previous evaluation.</summary>
     private int OutageCount { get; init; }
 
     private Instant OutageEndedAt { get; init; }
 
-    /// <summary>Each endpoint's first measurements in the episode. A long degradation would become usual in the later ones.</summary>
+    /// <summary>Each endpoint's first measurements in the degradation. A long degradation would become usual in the later ones.</summary>
     private ImmutableDictionary<string, MemberMetricsSummary> Baselines { get; init; } =
         ImmutableDictionary<string, MemberMetricsSummary>.Empty;
 
@@ -44,22 +44,22 @@ internal sealed record DegradationTracker
         }
 
         var window = next.CreateWindow(state, findings, outages, timing);
-        var episode = DegradationEpisode.Update(Episode, DegradationCauses.FindEvidence(window), now, timing);
-        if (episode?.IsActive(now, timing) != true || (episode.Evidence.Finding.Endpoint is { } label && state.FindEndpoint(label) is null))
+        var tracked = TrackedDegradation.Update(Tracked, DegradationCauses.FindEvidence(window), now, timing);
+        if (tracked?.IsActive(now, timing) != true || (tracked.Evidence.Finding.Endpoint is { } label && state.FindEndpoint(label) is null))
         {
-            return (next with { Episode = episode, Current = null, Baselines = Baselines.Clear() }, findings);
+            return (next with { Tracked = tracked, Current = null, Baselines = Baselines.Clear() }, findings);
         }
 
-        var evidence = episode.Evidence with { IsStale = now - episode.LastSeenAt >= timing.Confirmation };
+        var evidence = tracked.Evidence with { IsStale = now - tracked.LastSeenAt >= timing.Confirmation };
         var others = findings.FindAll(finding => !evidence.Repeats(finding));
         var consequences = evidence.AccountsFor(window) ? FindConsequences(evidence, others, state) : [];
-        episode = consequences.Concat(findings.Except(others)).Any(f => f.IsFault) ? episode with { LastFaultAt = now } : episode;
-        var root = CreateFinding(episode, consequences, now, timing);
+        tracked = consequences.Concat(findings.Except(others)).Any(f => f.IsFault) ? tracked with { LastFaultAt = now } : tracked;
+        var root = CreateFinding(tracked, consequences, now, timing);
         next = next with
         {
-            Episode = episode,
+            Tracked = tracked,
             Current = evidence,
-            SymptomsSince = episode.Since - timing.Window,
+            SymptomsSince = tracked.Since - timing.Window,
             Baselines = window.Members.Where(member => evidence.NeedsBaseline && member.UsualActivity is not null)
                 .ToImmutableDictionary(member => member.Label, member => member.Baseline ?? member.Metrics),
         };
@@ -104,9 +104,9 @@ internal sealed record DegradationTracker
             : explained;
     }
 
-    private static Finding CreateFinding(DegradationEpisode episode, List<Finding> consequences, Instant now, DegradationTiming timing)
+    private static Finding CreateFinding(TrackedDegradation tracked, List<Finding> consequences, Instant now, DegradationTiming timing)
     {
-        var (finding, age, quietPeriod) = (episode.Evidence.Finding, now - episode.LastSeenAt, episode.GetQuietPeriod(timing));
+        var (finding, age, quietPeriod) = (tracked.Evidence.Finding, now - tracked.LastSeenAt, tracked.GetQuietPeriod(timing));
         finding = age < timing.Confirmation ? finding : finding with
         {
             Level = Severity.Warning,
@@ -116,7 +116,7 @@ internal sealed record DegradationTracker
         return finding with
         {
             Level = consequences.Append(finding).Min(f => f.Level),
-            IsFault = now - episode.LastFaultAt < quietPeriod,
+            IsFault = now - tracked.LastFaultAt < quietPeriod,
         };
     }
 }

@@ -3,14 +3,14 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Diagnostics.Degradation;
 
 /// <summary>
-/// One degradation, followed from one evaluation to the next. It keeps the diagnosis stable while the evidence comes and goes.
+/// One degradation, followed from one evaluation to the next. It keeps the diagnosis stable while the evidence is intermittent.
 /// </summary>
 /// <param name="Evidence">The latest evidence for the current cause and member.</param>
-/// <param name="Since">When the episode began.</param>
+/// <param name="Since">When the degradation began.</param>
 /// <param name="LastSeenAt">When <paramref name="Evidence"/> was found.</param>
-internal sealed record DegradationEpisode(DegradationEvidence Evidence, Instant Since, Instant LastSeenAt)
+internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant Since, Instant LastSeenAt)
 {
-    /// <summary>When the episode last explained a fault, or null. It keeps the incident open for a quiet period after that.</summary>
+    /// <summary>When the degradation last explained a fault, or null. It keeps the incident open for a quiet period after that.</summary>
     public Instant? LastFaultAt { get; init; }
 
     /// <summary>The total time for which there has been evidence.</summary>
@@ -22,47 +22,47 @@ internal sealed record DegradationEpisode(DegradationEvidence Evidence, Instant 
     /// <summary>Another cause or member that has had the best evidence in every evaluation since the given time.</summary>
     private (DegradationEvidence Evidence, Instant Since)? Challenger { get; init; }
 
-    /// <summary>Returns the episode after another evaluation, or null if there is none to remember.</summary>
+    /// <summary>Returns the degradation after another evaluation, or null if there is none to remember.</summary>
     /// <param name="found">The evidence in the window: one list for each cause that has any, best first, with an entry per suspect.</param>
-    public static DegradationEpisode? Update(
-        DegradationEpisode? episode, IReadOnlyList<IReadOnlyList<DegradationEvidence>> found, Instant now, DegradationTiming timing)
+    public static TrackedDegradation? Update(
+        TrackedDegradation? tracked, IReadOnlyList<IReadOnlyList<DegradationEvidence>> found, Instant now, DegradationTiming timing)
     {
-        if (episode is null || now - episode.LastSeenAt > timing.Retention)
+        if (tracked is null || now - tracked.LastSeenAt > timing.Retention)
         {
             return found is [[var first, ..], ..] ? new(first, now, now) : null;
         }
 
         if (found is not [[var best, ..] suspects, ..])
         {
-            return episode with { Challenger = null };
+            return tracked with { Challenger = null };
         }
 
-        if (suspects.FirstOrDefault(episode.Evidence.IsSameAs) is { } same)
+        if (suspects.FirstOrDefault(tracked.Evidence.IsSameAs) is { } same)
         {
-            return episode.Continue(same, now, timing) with { Challenger = null };
+            return tracked.Continue(same, now, timing) with { Challenger = null };
         }
 
-        var since = episode.Challenger is var (rival, rivalSince) && suspects.Any(rival.IsSameAs) ? rivalSince : now;
-        var support = found.SelectMany(evidence => evidence).FirstOrDefault(episode.Evidence.IsSameAs);
-        if (!episode.IsActive(now, timing))
+        var since = tracked.Challenger is var (rival, rivalSince) && suspects.Any(rival.IsSameAs) ? rivalSince : now;
+        var support = found.SelectMany(evidence => evidence).FirstOrDefault(tracked.Evidence.IsSameAs);
+        if (!tracked.IsActive(now, timing))
         {
             return new(best, now, now);
         }
 
-        if (episode.YieldsTo(best, isStillFound: support is not null, hasLasted: now - since >= timing.Confirmation, timing))
+        if (tracked.YieldsTo(best, isStillFound: support is not null, hasLasted: now - since >= timing.Confirmation, timing))
         {
-            return episode with { Evidence = best, LastSeenAt = now, Challenger = null };
+            return tracked with { Evidence = best, LastSeenAt = now, Challenger = null };
         }
 
-        return (support is null ? episode : episode.Continue(support, now, timing)) with { Challenger = (best, since) };
+        return (support is null ? tracked : tracked.Continue(support, now, timing)) with { Challenger = (best, since) };
     }
 
     /// <summary>Whether the degradation is reported, because its quiet period has not passed.</summary>
     public bool IsActive(Instant now, DegradationTiming timing) => now - LastSeenAt < GetQuietPeriod(timing);
 
     /// <summary>
-    /// Returns the time without evidence after which the episode is over. It is short for a hiccup, and outlasts the pauses of a recurring
-    /// fault.
+    /// Returns the time without evidence after which the degradation is over. It is short for a hiccup, and outlasts the pauses of a
+    /// recurring fault.
     /// </summary>
     public TimeSpan GetQuietPeriod(DegradationTiming timing) =>
         Duration < timing.Confirmation ? timing.Confirmation : (2 * LongestGap).AtLeast(timing.Window).AtMost(timing.Retention);
@@ -82,7 +82,7 @@ internal sealed record DegradationEpisode(DegradationEvidence Evidence, Instant 
             || (other.IsDetermined && (!Evidence.IsDetermined || Evidence.Finding.Endpoint is null || Duration < timing.Confirmation));
     }
 
-    private DegradationEpisode Continue(DegradationEvidence evidence, Instant now, DegradationTiming timing) => this with
+    private TrackedDegradation Continue(DegradationEvidence evidence, Instant now, DegradationTiming timing) => this with
     {
         Evidence = evidence,
         LastSeenAt = now,
