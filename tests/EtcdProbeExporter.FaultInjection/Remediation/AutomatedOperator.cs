@@ -193,7 +193,12 @@ internal sealed class AutomatedOperator(FaultContext context)
             context.FaultLog.Write($"step failed: {e.Message}"); // For example, an alarm cannot be disarmed without a leader.
         }
 
-        _nextStepAt = context.Clock.Now + (step is { Action: "repair", Target: "network" } ? PeerReconnectDelay : context.Deadline);
+        _nextStepAt = context.Clock.Now + step switch
+        {
+            { Action: "repair", Target: "network" } => PeerReconnectDelay,
+            { Action: "relieve" } => 5 * context.Deadline, // A degradation is reported until a quiet period of 12 intervals has passed.
+            _ => context.Deadline,
+        };
         context.FaultLog.Write("step finished");
     }
 }

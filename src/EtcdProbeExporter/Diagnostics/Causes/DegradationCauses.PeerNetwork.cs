@@ -42,17 +42,23 @@ internal static partial class DegradationCauses
             };
     }
 
-    /// <summary>Finds slow links that have no member in common.</summary>
+    /// <summary>
+    /// Finds slow links that have no member in common. Members that all lack CPU look the same, and none of them stands out, so each must
+    /// serve its metrics far faster than a round trip.
+    /// </summary>
     private static IEnumerable<DegradationEvidence> FindSlowPeerNetwork(ClusterWindow window)
     {
         var links = FindSlowLinks(window);
         var members = window.Members.Where(member => CountLinks(member) > 0).ToList();
-        return !members.Exists(WaitsForPeers) || members.Exists(member => MayBeWaitingForCpu(member, links[0].RoundTrip, window)) ? [] :
+        return !members.Exists(WaitsForPeers) || members.Exists(MayLackCpu) ? [] :
             from suspect in window.SelectSuspects(members, CountLinks)
             select CreateEvidence(SlowPeerLink, suspect, members, $"the peer network is slow: {FormatRoundTrips(links, window)}") with
             {
                 NeedsBaseline = true,
             };
+
+        bool MayLackCpu(MemberWindow member) => MayBeWaitingForCpu(member, links[0].RoundTrip, window)
+            || LinkOutlierFactor * (member.Metrics.ResponseTime - member.FastestRead) > links[0].RoundTrip;
 
         double CountLinks(MemberWindow member) => links.Count(link => link.Connects(member.Endpoint.LastMemberId));
     }

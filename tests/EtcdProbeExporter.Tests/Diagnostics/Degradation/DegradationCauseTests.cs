@@ -47,6 +47,17 @@ public sealed class DegradationCauseTests
     public void Slow_linearizable_reads_through_one_follower_point_to_its_link(double leaderRead, string cause) =>
         Diagnose(new(Get: leaderRead), new(0.4, 0.3), Healthy).Cause.Should().Be(cause);
 
+    [Theory]
+    [InlineData(0.01, "slow_peer_link")]
+    [InlineData(0.3, "slow")]
+    public void Slow_links_between_all_members_point_to_the_network_only_if_no_member_may_lack_CPU(double response, string cause)
+    {
+        var metrics = WithPeers((1, 0.25), (2, 0.25), (3, 0.25)) with { ResponseTime = Seconds(response) };
+        var member = new SimulatedMember(0.6, 0.5) { Metrics = metrics };
+
+        Diagnose(member, member, member).Cause.Should().Be(cause);
+    }
+
     [Fact]
     public void Member_that_keeps_losing_all_its_peers_has_an_unreliable_link()
     {
