@@ -10,13 +10,7 @@ public sealed class ExpiredPeerCertificateTests
     public async Task Members_restarted_with_expired_peer_certificates_are_fixed_by_renewal()
     {
         using var authority = new TestCertificates();
-        var peer = authority.Sign("peer");
-        await using var etcd = await EtcdCluster.StartAsync(
-            3,
-            [
-                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", authority.CaFile,
-                "--peer-client-cert-auth",
-            ]);
+        await using var etcd = await StartWithPeerTlsAsync(authority);
 
         // etcd reads the files at every handshake, and established connections keep working.
         authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(-1));
@@ -47,13 +41,7 @@ public sealed class ExpiredPeerCertificateTests
     public async Task Renewal_stays_the_first_step_when_one_restarted_member_cannot_rejoin()
     {
         using var authority = new TestCertificates();
-        var peer = authority.Sign("peer");
-        await using var etcd = await EtcdCluster.StartAsync(
-            3,
-            [
-                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", authority.CaFile,
-                "--peer-client-cert-auth",
-            ]);
+        await using var etcd = await StartWithPeerTlsAsync(authority);
         var follower = await etcd.GetFollowerAsync();
         authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(-1));
         await using var exporter = await ExporterProcess.StartAsync(
@@ -66,5 +54,16 @@ public sealed class ExpiredPeerCertificateTests
         await FirstStepQueries.WaitForFindingsAsync(
             exporter, f => f.Contains("is running but", StringComparison.Ordinal), "the member is running but does not serve clients");
         FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Match("renew m? peer");
+    }
+
+    private static Task<EtcdCluster> StartWithPeerTlsAsync(TestCertificates authority)
+    {
+        var peer = authority.Sign("peer");
+        return EtcdCluster.StartAsync(
+            3,
+            [
+                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", authority.CaFile,
+                "--peer-client-cert-auth",
+            ]);
     }
 }

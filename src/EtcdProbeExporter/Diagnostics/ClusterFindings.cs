@@ -256,10 +256,7 @@ internal static class ClusterFindings
     }
 
     // The list is truncated so that a long member list still fits on a line of the status page.
-    private static string FormatNames(IReadOnlyList<string> names) =>
-        names.Count <= MaxListedNames
-            ? string.Join(", ", names)
-            : $"{string.Join(", ", names.Take(MaxListedNames))} and {names.Count - MaxListedNames} more";
+    private static string FormatNames(IReadOnlyList<string> names) => DisplayFormat.JoinFirst(names, MaxListedNames);
 
     private static IEnumerable<Finding> CheckTermsAndVersions(ClusterState state)
     {

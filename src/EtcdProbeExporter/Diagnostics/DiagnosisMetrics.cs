@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -24,7 +23,7 @@ internal static class DiagnosisMetrics
                 + "than the endpoint state. The first_step label is the recommended action, as shown by the status page and the check "
                 + "subcommand.",
             ["cause", "first_step"],
-            fault => fault is { Cause: not null } ? [GetReportedCause(fault).Name, fault.StepText] : null);
+            fault => fault is { ReportedCause: { } cause } ? [cause.Name, fault.StepText] : null);
 
     public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Endpoint.Definitions];
 
@@ -36,11 +35,4 @@ internal static class DiagnosisMetrics
             series.UpdateEndpoint(Endpoint, endpoint.Label, diagnosis.FindFault(endpoint));
         }
     }
-
-    /// <summary>A vague cause gives way to the member's own degradation. Alert rules depend on the specific ones, so those stay.</summary>
-    private static Cause GetReportedCause(Finding fault) =>
-        fault is { Cause.Specificity: not Specificity.Specific, CausedBy: { Cause.IsDegradation: true } root }
-        && root.DegradedEndpoints.Contains(fault.Endpoint)
-            ? root.Cause
-            : fault.Cause!;
 }

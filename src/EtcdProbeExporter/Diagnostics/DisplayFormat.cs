@@ -73,8 +73,11 @@ internal static class DisplayFormat
         names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
 
     /// <summary>Lists the first items, and counts the rest: <c>m1, m2 and 5 more</c>.</summary>
-    public static string JoinFirst(IReadOnlyList<string> items, int count) =>
+    public static string JoinFirst(IReadOnlyList<string> items, int count = 7) =>
         string.Join(", ", items.Take(count)) + (items.Count > count ? $" and {items.Count - count} more" : "");
+
+    /// <summary>Joins the measurements of a finding's evidence, and omits the empty ones.</summary>
+    public static string JoinEvidence(params IEnumerable<string> items) => string.Join("; ", items.Where(item => item.Length > 0));
 
     /// <summary>Returns the member's name, or its endpoint if the name is unknown or not unique.</summary>
     public static string GetShortName(EndpointSnapshot endpoint, ClusterView view) =>

@@ -50,6 +50,12 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The degradation that explains this finding, or null. Views list the finding under it, without a step of its own.</summary>
     public Finding? CausedBy { get; init; }
 
+    /// <summary>
+    /// The cause for the metric label. A vague one gives way to the member's own degradation. Alert rules read the specific ones.
+    /// </summary>
+    public Cause? ReportedCause => Cause?.Specificity != Specificity.Specific
+        && CausedBy is { Cause.IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) ? root.Cause : Cause;
+
     /// <summary>Whether the cause is of a kind that always results from another fault.</summary>
     public bool IsAlwaysConsequence => Cause?.Specificity == Specificity.Consequence;
 

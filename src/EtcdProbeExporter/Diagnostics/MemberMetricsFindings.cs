@@ -10,8 +10,6 @@ namespace EtcdProbeExporter.Diagnostics;
 /// </summary>
 internal static class MemberMetricsFindings
 {
-    private const int MaxListedValues = 7;
-
     private static readonly double MaxLateHeartbeats = RuleValues.Default.GetNumber("EtcdHeartbeatsLate.more_than");
     private static readonly double MaxSlowWatchers = RuleValues.Default.GetNumber("EtcdWatchersSlow.more_than");
     private static readonly double MaxPendingEvents = RuleValues.Default.GetNumber("EtcdWatchersSlow.pending_events");
@@ -43,7 +41,7 @@ internal static class MemberMetricsFindings
             CreateLatencyNote(
                 alert,
                 $"{operation.Name} was recently slow",
-                DisplayFormat.JoinFirst(values, MaxListedValues),
+                DisplayFormat.JoinFirst(values),
                 operation.Threshold,
                 members),
         ];

@@ -6,8 +6,6 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>The round-trip time that one member has measured to another within its window.</summary>
 internal sealed record PeerLink(ulong From, ulong To, TimeSpan RoundTrip, bool IsAboveThreshold)
 {
-    private const int MaxListedLinks = 7;
-
     /// <summary>Returns the links between current members, slowest first, with the slower direction of each pair.</summary>
     public static List<PeerLink> FindAll(ClusterState state) =>
     [
@@ -23,7 +21,7 @@ internal sealed record PeerLink(ulong From, ulong To, TimeSpan RoundTrip, bool I
 
     /// <summary>Formats links as <c>m0 to m2 210 ms, m1 to m2 200 ms</c>, ordered by name.</summary>
     public static string Format(IEnumerable<PeerLink> links, ClusterState state) =>
-        DisplayFormat.JoinFirst([.. links.Select(link => link.Format(state)).Order(StringComparer.Ordinal)], MaxListedLinks);
+        DisplayFormat.JoinFirst([.. links.Select(link => link.Format(state)).Order(StringComparer.Ordinal)]);
 
     public bool Connects(ulong? member) => From == member || To == member;
 

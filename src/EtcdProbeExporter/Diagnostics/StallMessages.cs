@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -13,7 +14,7 @@ internal static class StallMessages
     /// <summary>Describes a member that does not complete writes.</summary>
     public static (string Summary, string Evidence) DescribeWriteStall(EndpointHealth endpoint, ClusterState state)
     {
-        var (probes, endpointName) = (endpoint.Probes, DisplayFormat.FormatEndpoint(endpoint.Probes, state.View));
+        var (probes, endpointName) = (endpoint.Probes, FormatEndpoint(endpoint.Probes, state.View));
         return endpoint.Stall switch
         {
             StallLocation.Apply => (
@@ -64,15 +65,15 @@ internal static class StallMessages
 
         // If only some probes were slow, the median would contradict the sentence.
         var median = latencies.ElementAtOrDefault(latencies.Count / 2) is var middle && middle >= SlowPutHistory.DelayedLatency
-            ? $" (median {DisplayFormat.FormatLatency(middle)})"
+            ? $" (median {FormatLatency(middle)})"
             : "";
         return (
-            $"{GetPluralName(worst.Operation)} through {DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} are slow{median}",
+            $"{GetPluralName(worst.Operation)} through {FormatEndpoint(endpoint.Probes, state.View)} are slow{median}",
             missed);
     }
 
     public static (string Summary, string Evidence) DescribeReadStall(EndpointHealth endpoint, ClusterState state) => (
-        $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is not serving linearizable reads (read_stalled)",
+        $"{FormatEndpoint(endpoint.Probes, state.View)} is not serving linearizable reads (read_stalled)",
         JoinEvidence(
             FormatFailures(endpoint.Probes),
             "puts and serializable reads succeed",
@@ -84,21 +85,21 @@ internal static class StallMessages
         var missing = watch.RecentTicks.Reverse().TakeWhile(s => s.Outcome != TickOutcome.Succeeded).Count();
         var events = missing >= OperationState.MaxRecentTicks ? $"none of the last {missing} expected events arrived"
             : $"the last {missing} expected events did not arrive";
-        var failure = watch.Last is { } last ? DisplayFormat.FormatFailure(last) : "no recent result";
+        var failure = watch.Last is { } last ? FormatFailure(last) : "no recent result";
         return (
-            $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} is not delivering watch events (watch_stalled)",
+            $"{FormatEndpoint(endpoint.Probes, state.View)} is not delivering watch events (watch_stalled)",
             JoinEvidence($"{events} ({failure})", "puts and gets succeed"));
     }
 
     /// <summary>The failed operations, grouped by outcome: <c>put and get timed out after 5.00 s</c>.</summary>
     public static string FormatFailures(EndpointSnapshot probes) => FormatFailures(probes, (operations, result) =>
         result.Failure == FailureReason.Timeout
-            ? $"{DisplayFormat.JoinNames(operations)} timed out after {DisplayFormat.FormatLatency(result.Duration)}"
-            : $"{DisplayFormat.JoinNames(operations)} failed ({DisplayFormat.FormatFailure(result)})");
+            ? $"{JoinNames(operations)} timed out after {FormatLatency(result.Duration)}"
+            : $"{JoinNames(operations)} failed ({FormatFailure(result)})");
 
     /// <summary>The failed operations with the label of each reason: <c>put, get: timeout after 5.00 s</c>.</summary>
     public static string FormatLabeledFailures(EndpointSnapshot probes) =>
-        FormatFailures(probes, (operations, result) => $"{string.Join(", ", operations)}: {DisplayFormat.FormatLabeledFailure(result)}");
+        FormatFailures(probes, (operations, result) => $"{string.Join(", ", operations)}: {FormatLabeledFailure(result)}");
 
     private static string FormatFailures(EndpointSnapshot probes, Func<IReadOnlyList<string>, ProbeResult, string> format)
     {
@@ -106,18 +107,16 @@ internal static class StallMessages
             .Where(last => !last.Succeeded && last.Operation != ProbeOperation.Watch);
         var groups = failed.GroupBy(last => (last.Failure, last.Failure == FailureReason.Timeout ? "" : last.Detail));
         return string.Join(
-            "; ", groups.Select(g => format([.. g.Select(last => DisplayFormat.FormatOperation(last.Operation))], g.First())));
+            "; ", groups.Select(g => format([.. g.Select(last => FormatOperation(last.Operation))], g.First())));
     }
 
     private static string DescribeSuccesses(EndpointSnapshot probes)
     {
         var succeeded = probes.Operations.Where(o => o.Last is { Succeeded: true } && o.Operation != ProbeOperation.Watch)
-            .Select(o => DisplayFormat.FormatOperation(o.Operation)).ToList();
+            .Select(o => FormatOperation(o.Operation)).ToList();
         return succeeded.Count == 0 ? "member list requests succeed"
-            : $"{DisplayFormat.JoinNames(succeeded)} {(succeeded.Count > 1 ? "succeed" : "succeeds")}";
+            : $"{JoinNames(succeeded)} {(succeeded.Count > 1 ? "succeed" : "succeeds")}";
     }
-
-    private static string JoinEvidence(params IEnumerable<string> items) => string.Join("; ", items.Where(item => item.Length > 0));
 
     private static string DescribeApplyLag(EndpointSnapshot probes) =>
         probes.Status is { } status ? $"applied index {status.RaftAppliedIndex}, raft index {status.RaftIndex}" : "";
@@ -140,6 +139,6 @@ internal static class StallMessages
     private static string GetPluralName(ProbeOperation operation) => operation switch
     {
         ProbeOperation.Status => "status requests",
-        var other => DisplayFormat.FormatOperation(other) + "s",
+        var other => FormatOperation(other) + "s",
     };
 }

@@ -106,10 +106,10 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
 
     public long? MaxOpenFiles { get; init; }
 
-    /// <summary>Keepalive traffic differs between peers by less than this (measured on etcd 3.4 to 3.7).</summary>
+    /// <summary>Keepalive traffic differs between peers by at most 40 bytes per second (measured on etcd 3.6).</summary>
     private const double MaxIdleBytesPerSecond = 60;
 
-    /// <summary>Vote requests stay below this. Two heartbeats per second take 52 bytes on etcd 3.7, and more on earlier releases.</summary>
+    /// <summary>Separates heartbeats from occasional vote requests. Two heartbeats per second take about 52 bytes on etcd 3.7.</summary>
     private const double MinHeartbeatBytesPerSecond = 35;
 
     /// <summary>

@@ -15,8 +15,8 @@ internal sealed class RaftTiming(TimeSpan electionTimeout)
     public TimeSpan MaxHeartbeatInterval => electionTimeout / 5;
 
     /// <summary>
-    /// The longest time until a member without a leader campaigns, or a leader without a quorum steps down. Both take one to two election
-    /// timeouts (etcd-io/raft raft.go: resetRandomizedElectionTimeout, tickHeartbeat).
+    /// The longest time until a member without a leader starts an election, or a leader without a quorum steps down. Both take one to two
+    /// election timeouts (etcd-io/raft raft.go: resetRandomizedElectionTimeout, tickHeartbeat).
     /// </summary>
     public TimeSpan MaxElectionDelay => 2 * electionTimeout.AtLeast(ProbeConfiguration.DefaultElectionTimeout);
 

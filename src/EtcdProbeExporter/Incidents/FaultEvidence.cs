@@ -51,7 +51,7 @@ internal sealed record FaultEvidence
         var threshold = Math.Min(HoldSeconds, Candidates.Max(c => c.Seconds) * HoldRatio);
         var current = isOngoing ? Candidates[^1] : null;
         var eligible = Candidates.Where(c => c.Seconds >= threshold).Reverse().ToList(); // The most recent candidate wins a tie.
-        if (current is not null && !eligible.Exists(c => c.Latest.State == current.Latest.State && c.IsDetermined))
+        if (current is not null && !eligible.Exists(c => c.Latest.State == current.Latest.State && c.Cause.IsDetermined))
         {
             eligible.Insert(0, current);
         }
@@ -60,7 +60,7 @@ internal sealed record FaultEvidence
             .OrderBy(state => state.Min(c => c.Cause.Specificity))
             .ThenByDescending(state => Candidates.Where(c => c.Latest.State == state.Key).Sum(c => c.Seconds))
             .First()
-            .OrderByDescending(c => c.IsDetermined).ThenBy(c => c.Cause.Specificity).ThenByDescending(c => c.Seconds)
+            .OrderByDescending(c => c.Cause.IsDetermined).ThenBy(c => c.Cause.Specificity).ThenByDescending(c => c.Seconds)
             .First();
         return ReferenceEquals(best, current) ? best.Latest : best.Typical;
     }
@@ -72,8 +72,6 @@ internal sealed record FaultEvidence
     private sealed record Candidate(Fault Latest, double Seconds, Fault Typical, (Fault Fault, double Seconds) Next)
     {
         public Cause Cause { get; } = Latest.Definition;
-
-        public bool IsDetermined => Cause.IsDetermined;
 
         public Candidate Add(Fault observed, double elapsed)
         {

@@ -16,7 +16,7 @@ internal static class SymptomMerger
     /// <summary>Merges the symptoms that were recorded before the degradation was diagnosed. It began with the earliest of them.</summary>
     public static Incident Merge(Incident incident, Diagnosis diagnosis)
     {
-        if (diagnosis.Memory.Degradation.Current is not { IsDetermined: true } degradation
+        if (diagnosis.Memory.Degradation.Current is not { HasKnownCause: true } degradation
             || incident.Faults.FirstOrDefault(f => f.Until is null && f.Cause == degradation.Cause.Name) is not { } root)
         {
             return incident;

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Degradation;
+using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -37,7 +38,7 @@ internal static partial class DegradationCauses
                 $"{suspect.Name} likely lacks CPU: {figure}",
                 JoinEvidence(
                     suspect.Metrics.RecentActivity is { } activity ? $"it uses {activity.CpuSeconds:0.00} cores" : "",
-                    alsoStarved.Count > 0 ? $"also affected: {DisplayFormat.JoinNames(alsoStarved)}" : "",
+                    alsoStarved.Count > 0 ? $"also affected: {JoinNames(alsoStarved)}" : "",
                     DescribeGrowth(suspect)));
     }
 

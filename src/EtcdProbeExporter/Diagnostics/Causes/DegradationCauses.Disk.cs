@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Etcd;
+using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -51,7 +52,7 @@ internal static partial class DegradationCauses
                 slow,
                 $"{operation.Name} is slow{scope}: {FormatLatencies(slow, suspect, GetLatency)} "
                     + $"(recommended: under {Format(operation.Recommended)})",
-                JoinEvidence($"p99 over {DisplayFormat.FormatDuration(suspect.Metrics.Window)}", DescribeGrowth(suspect)));
+                JoinEvidence($"p99 over {FormatDuration(suspect.Metrics.Window)}", DescribeGrowth(suspect)));
             var level = ongoing.SelectMany(member => new[] { operation.InWindow(member.Metrics), operation.Recent(member.Metrics) })
                 .Min(operation.Threshold.EvaluateSustained)!.Value;
             yield return new DegradationEvidence(evidence.Finding with { Level = level })
@@ -68,5 +69,5 @@ internal static partial class DegradationCauses
 
     /// <summary>Whether the member's metrics show that its disk is far faster than the slow requests.</summary>
     private static bool HasFastDisk(MemberWindow member, TimeSpan? delay) => member.Metrics.WalFsync is not null
-        && !(8 * GetDiskLatency(member.Metrics.RecentWalFsync, member.Metrics.RecentBackendCommit) > delay);
+        && !(RuleOutFactor * GetDiskLatency(member.Metrics.RecentWalFsync, member.Metrics.RecentBackendCommit) > delay);
 }

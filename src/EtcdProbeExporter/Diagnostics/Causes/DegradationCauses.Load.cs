@@ -12,12 +12,12 @@ internal static partial class DegradationCauses
     /// <summary>An idle member uses about 0.02 cores.</summary>
     private const double MinBusyCores = 0.15;
 
-    /// <summary>The exporter's own probes stay below this growth, even at a short interval.</summary>
+    /// <summary>The minimum is low because a few expensive requests can use a whole core.</summary>
     private const double MinAddedRequestsPerSecond = 1;
 
     private const double MinAddedBytesPerSecond = 1e6;
 
-    /// <summary>A key-value response of this size costs about as much CPU as one small request.</summary>
+    /// <summary>The bytes that weigh as much as one request when kinds of traffic are ranked. It is a rough estimate.</summary>
     private const double BytesPerRequest = 20e3;
 
     public static readonly Cause ClientLoad = new("client_load", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Probing;
+using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -9,7 +10,7 @@ internal static partial class DegradationCauses
 {
     private const int LinkOutlierFactor = 4;
 
-    /// <summary>etcd smooths the round-trip time, so a link that often loses a packet shows no more than this.</summary>
+    /// <summary>This is far below the alert threshold, because etcd smooths the delays that lost packets cause.</summary>
     private static readonly TimeSpan MinSlowRoundTrip = TimeSpan.FromMilliseconds(20);
 
     public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Look)
@@ -112,7 +113,7 @@ internal static partial class DegradationCauses
         var others = window.Members.Where(other => other != member).ToList();
         var times = others.Count < 2 ? null : member.Metrics.PeerDisconnects / others.Count;
         return times > 1 && others.TrueForAll(other => 3 * other.Metrics.PeerDisconnects <= 2 * member.Metrics.PeerDisconnects)
-            ? $"it lost the connections to its peers {times} times in {DisplayFormat.FormatDuration(member.Metrics.Window)}"
+            ? $"it lost the connections to its peers {times} times in {FormatDuration(member.Metrics.Window)}"
             : null;
     }
 }

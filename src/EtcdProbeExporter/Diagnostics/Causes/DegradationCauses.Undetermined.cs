@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -33,14 +34,14 @@ internal static partial class DegradationCauses
         [
             window.Delay is { } delay && members.All(member => HasFastDisk(member, delay)) && window.State.HealthyFsyncs is not null
                 ? $"slow disks (WAL fsync p99 up to {Format(fsync)})" : "",
-            8 * response < window.Delay && !members.Any(member => WaitsForCpu(member, window))
+            RuleOutFactor * response < window.Delay && !members.Any(member => WaitsForCpu(member, window))
                 ? $"a lack of CPU (metrics served in up to {Format(response)})" : "",
             members.All(member => member.UsualActivity is not null && FindGrowth(member) is null) ? "increased client load" : "",
             members.All(member => member.Metrics.LeaderChanges == 0) ? "elections" : "",
         ];
         return JoinEvidence(
             resources.Where(text => text.Length > 0).ToList() is { Count: > 0 } excluded
-                ? $"the members' metrics rule out {DisplayFormat.JoinNames(excluded)}" : "",
+                ? $"the members' metrics rule out {JoinNames(excluded)}" : "",
             roundTrip is null ? "" : $"the peer round-trip time is up to {Format(roundTrip)}");
     }
 }

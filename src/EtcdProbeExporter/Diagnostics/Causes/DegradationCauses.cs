@@ -8,11 +8,12 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// </summary>
 internal static partial class DegradationCauses
 {
-    private const int MaxListedValues = 7;
+    /// <summary>A resource is ruled out if the slow requests take this many times as long as it does.</summary>
+    private const int RuleOutFactor = 8;
 
     /// <summary>
-    /// The searches, highest priority first. A cause precedes the causes that it can imitate: load uses up the CPU, a member that lacks CPU
-    /// also looks far away, and each of them can cause elections.
+    /// The searches, highest priority first. A cause precedes those that it can be mistaken for: load uses up the CPU, a lack of CPU
+    /// raises the peer RTT, and each of them can cause elections.
     /// </summary>
     private static readonly Func<ClusterWindow, IEnumerable<DegradationEvidence>>[] Searches =
     [
@@ -44,11 +45,7 @@ internal static partial class DegradationCauses
 
     /// <summary>Lists a latency for each member. The suspect is first and the rest keep their order, so that the text is stable.</summary>
     private static string FormatLatencies(IEnumerable<MemberWindow> members, MemberWindow suspect, Func<MemberWindow, TimeSpan?> get) =>
-        DisplayFormat.JoinFirst(
-            [.. members.Where(m => get(m) is not null).OrderBy(m => m != suspect).Select(m => $"{m.Name} {Format(get(m))}")],
-            MaxListedValues);
+        DisplayFormat.JoinFirst([.. members.OrderBy(m => m != suspect).Select(m => $"{m.Name} {Format(get(m))}")]);
 
     private static string Format(TimeSpan? latency) => latency is { } known ? DisplayFormat.FormatRoundedLatency(known) : "unknown";
-
-    private static string JoinEvidence(params IEnumerable<string> items) => string.Join("; ", items.Where(item => item.Length > 0));
 }

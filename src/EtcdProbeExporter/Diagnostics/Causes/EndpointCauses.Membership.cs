@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     /// <summary>See <see cref="MemberProgress.WasLeaderless"/>.</summary>
-    public static readonly TimeSpan CatchUpGracePeriod = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan CatchUpGracePeriod = TimeSpan.FromSeconds(30);
 
     // A member on the same host that has not started yet is likely the replacement, which will use the same endpoint.
     public static readonly Cause Removed =

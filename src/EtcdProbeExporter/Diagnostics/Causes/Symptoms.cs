@@ -18,13 +18,13 @@ internal static class Symptoms
     /// that stay without a leader have another problem.
     /// </summary>
     public static bool OnAnyMember(DegradationEvidence degradation, EndpointHealth endpoint) =>
-        (degradation.IsDetermined || degradation.Affects(endpoint))
+        (degradation.HasKnownCause || degradation.Affects(endpoint))
         && (endpoint.Traits.IsNormal || endpoint.Traits.IsUsable || IsBrief(endpoint) || (!degradation.IsStale
             && (degradation.Affects(endpoint) || (degradation.DelaysAllWrites && endpoint.State != EndpointState.NoLeader))));
 
     /// <summary>For stalls inside a member, which only that member's own lack of a resource explains.</summary>
     public static bool OnDegradedMember(DegradationEvidence degradation, EndpointHealth endpoint) =>
-        degradation.IsDetermined && degradation.Affects(endpoint) && (!degradation.IsStale || IsBrief(endpoint));
+        degradation.HasKnownCause && degradation.Affects(endpoint) && (!degradation.IsStale || IsBrief(endpoint));
 
     /// <summary>For a fault that is an outage of its own if it lasts.</summary>
     public static bool WhileBrief(DegradationEvidence degradation, EndpointHealth endpoint) =>

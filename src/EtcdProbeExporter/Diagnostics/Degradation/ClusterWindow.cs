@@ -13,7 +13,7 @@ internal sealed record ClusterWindow(ClusterState State, IReadOnlyList<Finding> 
 
     public Instant Start { get; init; }
 
-    /// <summary>When the latest outage ended. Earlier slow requests and elections were its doing.</summary>
+    /// <summary>When the latest outage ended. Earlier slow requests and elections are attributed to that outage.</summary>
     public Instant OutageEndedAt { get; init; }
 
     /// <summary>The time after which an event shows that a pattern has not ended.</summary>

@@ -16,7 +16,7 @@ internal sealed record DegradationEvidence(Finding Finding)
     public Cause Cause => Finding.Cause!;
 
     /// <summary>Whether the figures identify a resource. Otherwise, the finding only reports that requests are slow.</summary>
-    public bool IsDetermined => Cause.IsDegradation;
+    public bool HasKnownCause => Cause.IsDegradation;
 
     /// <summary>The position of the search that found the evidence. The lowest number is the highest priority.</summary>
     public int Priority { get; init; }

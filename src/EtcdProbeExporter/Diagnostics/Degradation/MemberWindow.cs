@@ -38,7 +38,7 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
     /// <summary>The fastest of those serializable reads. It is an upper bound of the round-trip time from the exporter.</summary>
     public TimeSpan? FastestRead { get; private init; }
 
-    /// <summary>Whether serializable reads, which no peer can delay, were slow about as often as the other requests.</summary>
+    /// <summary>Whether serializable reads, which no peer can delay, were slow over a quarter as often as the other requests.</summary>
     public bool HasSlowLocalReads { get; private init; }
 
     /// <param name="start">The start of the window.</param>

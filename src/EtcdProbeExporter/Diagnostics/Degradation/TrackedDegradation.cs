@@ -72,14 +72,15 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant 
     {
         if (other.Priority > Evidence.Priority)
         {
-            // A cause imitates those of lower priority, and their evidence lingers after its own.
-            var isElsewhere = other.IsDetermined && !other.Finding.DegradedEndpoints.Intersect(Evidence.Finding.DegradedEndpoints).Any();
+            // Load and a lack of CPU also raise the peer RTT, which stays high after they end.
+            var isElsewhere = other.HasKnownCause
+                && !other.Finding.DegradedEndpoints.Intersect(Evidence.Finding.DegradedEndpoints).Any();
             return hasLasted && (isStillFound || isElsewhere);
         }
 
         // A diagnosis that is new, or that blames no member, gives way to a known cause at once.
-        return hasLasted
-            || (other.IsDetermined && (!Evidence.IsDetermined || Evidence.Finding.Endpoint is null || Duration < timing.Confirmation));
+        var isTentative = !Evidence.HasKnownCause || Evidence.Finding.Endpoint is null || Duration < timing.Confirmation;
+        return hasLasted || (other.HasKnownCause && isTentative);
     }
 
     private TrackedDegradation Continue(DegradationEvidence evidence, Instant now, DegradationTiming timing) => this with

@@ -1,0 +1,66 @@
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.StatusPage;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>Tests that the findings which a degradation explains stay visible in the metrics, the views and the incident.</summary>
+public sealed class DegradationReportingTests
+{
+    private static readonly SimulatedMember SlowDisk = new(2) { Metrics = SimulatedCluster.WithFsyncs(1) };
+
+    private readonly SimulatedCluster _cluster = new();
+
+    [Theory]
+    [InlineData(nameof(StallLocation.Unclear), "slow_disk")]
+    [InlineData(nameof(StallLocation.Backend), "backend_hangs")]
+    public void Endpoint_label_keeps_a_specific_cause_that_a_degradation_explains(string stall, string cause)
+    {
+        var stalled = SlowDisk with { Put = 5, State = EndpointState.WriteStalled, Stall = Enum.Parse<StallLocation>(stall) };
+
+        var diagnosis = _cluster.Run(30, Healthy, stalled, Healthy)[^1];
+
+        var fault = diagnosis.FindFault(diagnosis.State.Endpoints[1])!;
+        (fault.CausedBy?.Cause!.Name, fault.ReportedCause!.Name).Should().Be(("slow_disk", cause));
+    }
+
+    [Fact]
+    public void Every_view_lists_a_consequence_under_its_cause()
+    {
+        const string Consequence = "puts through m2:2379 (m2) are slow";
+        var report = new ClusterReport(_cluster.Run(30, Healthy, SlowDisk, Healthy)[^1]);
+
+        var cluster = JsonNode.Parse(new StatusDocument([report], _ => null).ToString())!["clusters"]![0]!;
+
+        ((string?)cluster["headline"]).Should().StartWith("WAL fsync is slow: m2 1 s");
+        cluster["findings"]!.AsArray().Select(finding => (string?)finding!["caused_by"]).Should().Equal(null, "slow_disk");
+        StatusTextFormatter.Format(report, useColor: false, width: 200).Should().Contain($"- {Consequence}");
+        new StatusPageRenderer("1", "/metrics").Render([report], null, "").Should().Contain($"<p class=\"consequence\">{Consequence}");
+    }
+
+    [Fact]
+    public void Long_outage_before_a_degradation_keeps_its_own_fault()
+    {
+        _cluster.Run(300, Healthy, new(5, 5), Healthy);
+
+        _cluster.Run(30, Healthy, SlowDisk, Healthy);
+
+        _cluster.Incident!.Faults.Where(fault => fault.Endpoint is not null).Select(fault => fault.Cause).Should()
+            .Equal("writes_hang", "slow_disk");
+    }
+
+    [Fact]
+    public void Report_lists_a_condition_once_and_names_every_member_that_had_it()
+    {
+        _cluster.Run(30, Down, Down, Down);
+
+        var lines = IncidentReportFormatter.FormatText([_cluster.Incident!], _cluster.Incident!.Began, null, 400).Split('\n');
+
+        lines.Should().ContainSingle(line => line.StartsWith("  also", StringComparison.Ordinal)
+            && line.Contains(" is down", StringComparison.Ordinal))
+            .Which.Should().Contain("m2:2379").And.EndWith("(likewise m3:2379)");
+    }
+}
