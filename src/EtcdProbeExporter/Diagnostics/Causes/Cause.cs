@@ -117,8 +117,16 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
                 : ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing);
 
     private static Cause? FindByName(string? name, string alert, EndpointState? state) => name is null ? null
-        : EndpointCauses.All.Concat(ClusterCauses.All).Concat(DegradationCauses.All).Where(definition => definition.Name == name)
-            .OrderBy(definition => definition.Alert.Name != alert).ThenBy(definition => definition.State != state).FirstOrDefault();
+        : Index.ByName[name].MinBy(definition => (definition.Alert.Name != alert, definition.State != state));
+
+    /// <summary>
+    /// An open incident looks up its causes many times per evaluation. The class is nested so that it is initialized after the causes.
+    /// </summary>
+    private static class Index
+    {
+        public static readonly ILookup<string, Cause> ByName =
+            EndpointCauses.All.Concat(ClusterCauses.All).Concat(DegradationCauses.All).ToLookup(definition => definition.Name);
+    }
 }
 
 /// <summary>How well a fault explains other faults, best first.</summary>
