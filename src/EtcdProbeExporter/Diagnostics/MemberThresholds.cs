@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -48,7 +49,17 @@ internal static class MemberThresholds
     public static bool HasLongGcPauses(MemberMetricsSummary member) => member.MeanGcPause >= LongGcPause;
 
     public static bool RespondsSlowly(MemberMetricsSummary member, IEnumerable<MemberMetricsSummary?> cluster) =>
-        IsSlowResponse(member.ResponseTime, cluster);
+        IsSlowResponse(ExcludeCommitWait(member.ResponseTime, member), cluster);
+
+    /// <summary>
+    /// Returns the part of a /metrics response time that a slow disk cannot explain. Two gauges each wait for a running backend commit if
+    /// a delete started it (etcd server/storage/mvcc: revMu in kvstore.go and kvstore_txn.go; backend/batch_tx.go, Unlock).
+    /// </summary>
+    public static TimeSpan? ExcludeCommitWait(TimeSpan? responseTime, MemberMetricsSummary member)
+    {
+        var commit = new[] { member.BackendCommit?.Mean, member.RecentBackendCommit?.Mean }.Max() ?? TimeSpan.Zero;
+        return (responseTime - (2 * commit))?.AtLeast(TimeSpan.Zero);
+    }
 
     /// <summary>The response time includes one round trip from the exporter, so another member must be much faster.</summary>
     public static bool IsSlowResponse(TimeSpan? responseTime, IEnumerable<MemberMetricsSummary?> cluster) =>

@@ -4,7 +4,8 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// A sample of a member's own metrics. etcd serves them from memory, so they are available even when the WAL, the backend or Status hangs.
+/// A sample of a member's own metrics. They are available while the WAL or Status hangs. Only a backend commit that follows a delete
+/// blocks them.
 /// </summary>
 /// <param name="RequestedAt">The monotonic time at which the metrics were requested.</param>
 /// <param name="IsDefragmenting">The value of <c>etcd_disk_defrag_inflight</c>, or null if the metric is absent.</param>

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Monitoring;
 
 /// <summary>
 /// Fetches the members' own metrics into the cluster's <see cref="MemberMetricsStore"/>, and attaches what they show to each snapshot.
-/// Members serve their metrics from memory in about 10 ms, even when stalled (measured on etcd 3.4, 3.5 and 3.7).
+/// Members serve their metrics in about 10 ms, and usually also when stalled (measured on etcd 3.4, 3.5 and 3.7).
 /// </summary>
 /// <remarks>
 /// <see cref="SamplingPolicy"/> decides when a member is due, and a relayed scrape counts as a sample. All clusters share one budget. A
@@ -17,6 +17,11 @@ namespace EtcdProbeExporter.Monitoring;
 /// </remarks>
 internal sealed class MemberMetricsSampler(ClusterContext cluster)
 {
+    /// <summary>
+    /// After a delete, a fetch can wait for two backend commits of two fsyncs each (etcd server/storage/mvcc/kvstore_txn.go, End).
+    /// </summary>
+    private const int MaxFsyncsPerFetch = 4;
+
     /// <summary>How long frequent sampling continues after a degradation, to catch the last slow fsync and the recovery.</summary>
     private static readonly TimeSpan DegradationHoldTime = TimeSpan.FromSeconds(30);
 
@@ -158,10 +163,17 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
             return (null, history.Error);
         }
 
+        var failingFor = now - history.FailingSince;
+        if (!(failingFor > FailureGracePeriod))
+        {
+            return (summary, null);
+        }
+
+        // A very slow disk delays the metrics too, and its figures remain for that long. They no longer show that fsyncs complete.
         // A member that is out of open files accepts no connection for its metrics either, so its limits are kept.
-        return !(now - history.FailingSince > FailureGracePeriod) ? (summary, null)
-            : history.Error is { IsTimeout: true } ? (summary.GetLimits(), history.Error)
-            : (null, history.Error);
+        return history.Error is not { IsTimeout: true } ? (null, history.Error)
+            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99 ? (summary with { TimeSinceFsync = null }, null)
+            : (summary.GetLimits(), history.Error);
     }
 
     private Target UpdateTarget(EndpointHealth endpoint, Instant now)

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Reports;
 internal static class MemberMetricsRows
 {
     private const string CpuWaitLegend =
-        "GC pause and /metrics response need no disk or peer. A member far above the others is likely waiting for CPU. "
+        "GC pause and /metrics response: a member that is far above the others is likely waiting for CPU. "
         + "That also raises its disk latency and RTT, but not its CPU used.";
 
     public static MemberMetricsRow WalFsync(IEnumerable<TableCell> cells) =>

@@ -2,6 +2,7 @@ using System.Globalization;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Reports;
 
@@ -42,8 +43,10 @@ internal static class MissingMetricsNotes
     private static string Explain(MemberColumn column, MemberMetricsError error) =>
         $"{UntrustedText.Sanitize(error.Message).TrimEnd('.')}."
             + (column.Endpoint.Traits is { HasNoResponse: true } or { IsDisconnected: true } ? ""
-                : error.IsTimeout ? $" The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}"
-                : $" To read them, {Fix}");
+                : !error.IsTimeout ? $" To read them, {Fix}"
+                : column.Endpoint.State == EndpointState.WriteStalled
+                    ? " The metrics can wait for a backend commit, so the member's disk is likely very slow or hung."
+                : $" The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}");
 
     private static string FormatNames(List<string> names) =>
         DisplayFormat.JoinNames(names.Count > MaxNames ? [.. names.Take(MaxNames), $"{names.Count - MaxNames} more"] : names);

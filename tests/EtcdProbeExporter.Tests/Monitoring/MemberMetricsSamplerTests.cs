@@ -9,6 +9,7 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Etcd;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Tests.Web;
@@ -153,6 +154,24 @@ public sealed class MemberMetricsSamplerTests
         sampler.Attach(endpoint, _time.Now()).Should().Match<EndpointSnapshot>(e => e.Metrics != null && e.MetricsError == null);
         var later = sampler.Attach(endpoint, _time.Now() + TimeSpan.FromSeconds(16));
         (later.Metrics, later.MetricsError!.Message).Should().Be((null, "returned HTTP 503 for the metrics request"));
+    }
+
+    [Theory]
+    [InlineData(8, 20, true)]
+    [InlineData(8, 40, false)]
+    [InlineData(0.001, 20, false)]
+    public void Figures_of_a_slow_disk_remain_while_it_can_block_the_metrics(double fsync, int failingFor, bool isShown)
+    {
+        var endpoint = TestClusters.CreateEndpoint(1, null) with { Kind = EndpointKind.Member };
+        var context = CreateContext(endpoint.Address);
+        context.MemberMetrics.Add(endpoint.Address.Label, TestMemberMetrics.Sample(1));
+        context.MemberMetrics.Add(endpoint.Address.Label, TestMemberMetrics.Sample(20, (fsync, 2)));
+        context.MemberMetrics.Add(endpoint.Address.Label, new MemberMetricsError(At(25), "did not respond within 2s", IsTimeout: true));
+
+        var metrics = new MemberMetricsSampler(context).Attach(endpoint, At(25 + failingFor)).Metrics!;
+
+        (metrics.WalFsync is not null).Should().Be(isShown);
+        metrics.TimeSinceFsync.Should().BeNull("a disk that hangs meanwhile must be reported as hung on time");
     }
 
     [Fact]

@@ -166,6 +166,17 @@ public sealed class CurrentMetricsTableTests
     }
 
     [Fact]
+    public void Metrics_timeout_of_a_stalled_member_points_to_its_disk()
+    {
+        var state = Cluster((n, m) => n == 3 ? null : m).WithEndpoints(
+            (n, e) => n == 3 ? e with { MetricsError = new(Instant.Origin, "timed out", IsTimeout: true) } : e);
+        var stalled = state.Endpoints[^1] with { State = EndpointState.WriteStalled };
+        state = state with { Endpoints = [.. state.Endpoints.SkipLast(1), stalled] };
+
+        GetNotes(WithNotice(state)).Should().ContainMatch("No metrics from m3: timed out. *disk is likely very slow or hung.");
+    }
+
+    [Fact]
     public void Member_that_is_down_keeps_its_column_and_gets_no_advice_about_the_URL()
     {
         var diagnosis = WithNotice(HistoryRecorder.CreateCluster(leader: 1, 2).WithEndpoints(

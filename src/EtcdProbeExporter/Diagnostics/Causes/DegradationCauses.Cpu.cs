@@ -5,7 +5,7 @@ using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 // A member that does not get the CPU time that it needs. Its CPU usage does not show that, so the evidence is the latency of work that
-// needs nothing else: garbage collection, and serving its metrics.
+// needs little else: garbage collection, and serving its metrics.
 internal static partial class DegradationCauses
 {
     private const int CpuOutlierFactor = 4;
@@ -51,13 +51,17 @@ internal static partial class DegradationCauses
     /// </summary>
     private static bool MayBeWaitingForCpu(MemberWindow member, TimeSpan? latency, ClusterWindow window) =>
         (WaitsForCpu(member, window) || RespondsSlowly(member, member.Metrics.LatestResponseTime, window))
-        && !(latency > CpuOutlierFactor * new[] { GetCpuDelay(member), member.Metrics.LatestResponseTime }.Max());
+        && !(latency > CpuOutlierFactor * GetCpuDelay(member, member.Metrics.LatestResponseTime));
 
     /// <summary>A slow path from the exporter delays a small read just as much. A lack of CPU delays the metrics far more.</summary>
     private static bool RespondsSlowly(MemberWindow member, TimeSpan? responseTime, ClusterWindow window) =>
-        MemberThresholds.IsSlowResponse(responseTime, window.Members.Select(other => other.Metrics))
+        MemberThresholds.IsSlowResponse(
+            MemberThresholds.ExcludeCommitWait(responseTime, member.Metrics), window.Members.Select(other => other.Metrics))
         && !(responseTime < 1.5 * member.FastestRead);
 
-    private static TimeSpan GetCpuDelay(MemberWindow member) =>
-        new[] { member.Metrics.MeanGcPause, member.Metrics.ResponseTime }.Max() ?? TimeSpan.Zero;
+    private static TimeSpan GetCpuDelay(MemberWindow member, TimeSpan? otherResponseTime = null)
+    {
+        var responseTime = new[] { member.Metrics.ResponseTime, otherResponseTime }.Max();
+        return new[] { member.Metrics.MeanGcPause, MemberThresholds.ExcludeCommitWait(responseTime, member.Metrics) }.Max() ?? default;
+    }
 }

@@ -40,9 +40,8 @@ internal static partial class DegradationCauses
     private static IEnumerable<DegradationEvidence> FindSlowDisks(
         ClusterWindow window, Cause cause, DiskOperation operation, Func<MemberMetricsSummary, bool> pointsToDisk)
     {
-        var slow = window.Members.Where(member => operation.Threshold.Evaluate(operation.InWindow(member.Metrics)) is not null).ToList();
-        var ongoing = slow.FindAll(member => operation.Threshold.EvaluateSustained(operation.Recent(member.Metrics)) is not null
-            && pointsToDisk(member.Metrics) && !MayBeWaitingForCpu(member, GetLatency(member), window));
+        var slow = window.Members.Where(member => IsSlow(member, operation)).ToList();
+        var ongoing = slow.FindAll(member => IsStillSlow(member, operation, window) && pointsToDisk(member.Metrics));
         var scope = slow.Count > 1 && slow.Count == window.State.View.MemberList?.Count ? " on all members" : "";
         foreach (var suspect in window.SelectSuspects(ongoing, member => GetLatency(member)!.Value.TotalSeconds))
         {
@@ -53,8 +52,10 @@ internal static partial class DegradationCauses
                 $"{operation.Name} is slow{scope}: {FormatLatencies(slow, suspect, GetLatency)} "
                     + $"(recommended: under {Format(operation.Recommended)})",
                 JoinEvidence($"p99 over {FormatDuration(suspect.Metrics.Window)}", DescribeGrowth(suspect)));
-            var level = ongoing.SelectMany(member => new[] { operation.InWindow(member.Metrics), operation.Recent(member.Metrics) })
-                .Min(operation.Threshold.EvaluateSustained)!.Value;
+
+            // The finding also stands for the commit alert, so it is as severe as that alert would be.
+            var level = ongoing.SelectMany(member => new[] { GetLevel(member, operation), GetLevel(member, DiskOperation.BackendCommit) })
+                .Min()!.Value;
             yield return new DegradationEvidence(evidence.Finding with { Level = level })
             {
                 Latency = ongoing.Max(member => GetDiskLatency(member.Metrics.WalFsync, member.Metrics.BackendCommit)),
@@ -64,6 +65,20 @@ internal static partial class DegradationCauses
 
         TimeSpan? GetLatency(MemberWindow member) => operation.InWindow(member.Metrics)?.P99;
     }
+
+    private static bool HasCriticalFsyncs(ClusterWindow window) => window.Members.Any(member =>
+        IsStillSlow(member, DiskOperation.WalFsync, window) && GetLevel(member, DiskOperation.WalFsync) == Severity.Critical);
+
+    private static bool IsSlow(MemberWindow member, DiskOperation operation) =>
+        operation.Threshold.Evaluate(operation.InWindow(member.Metrics)) is not null;
+
+    /// <summary>Whether the latest operations are slow too, and a lack of CPU does not account for that.</summary>
+    private static bool IsStillSlow(MemberWindow member, DiskOperation operation, ClusterWindow window) =>
+        IsSlow(member, operation) && operation.Threshold.EvaluateSustained(operation.Recent(member.Metrics)) is not null
+        && !MayBeWaitingForCpu(member, operation.InWindow(member.Metrics)?.P99, window);
+
+    private static Severity? GetLevel(MemberWindow member, DiskOperation operation) =>
+        new[] { operation.InWindow(member.Metrics), operation.Recent(member.Metrics) }.Min(operation.Threshold.EvaluateSustained);
 
     private static TimeSpan? GetDiskLatency(LatencyHistogram? fsync, LatencyHistogram? commit) => new[] { fsync?.P99, commit?.P99 }.Max();
 

@@ -34,7 +34,7 @@ internal static partial class DegradationCauses
     {
         var busy = window.Members.Where(member => member is { Metrics.RecentActivity: { } now, UsualActivity: { } usual }
             && now.CpuSeconds >= Math.Max(MinBusyCores, GrowthFactor * usual.CpuSeconds) && FindGrowth(member) is not null).ToList();
-        return !window.IsSlow || FindSlowFsyncs(window).Any(disk => disk.Finding.Level == Severity.Critical) ? [] :
+        return !window.IsSlow || HasCriticalFsyncs(window) ? [] :
             from suspect in window.SelectSuspects(busy, member => FindGrowth(member)!.Value.Weight)
             select CreateEvidence(
                 ClientLoad,

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
@@ -25,6 +26,29 @@ public sealed class DegradationCauseTests
         Diagnose(leader, follower, follower).Should()
             .Be(("cpu_starvation", "m1", "m1 likely lacks CPU: it serves its metrics from memory in 580 ms (other members: up to 10 ms)"));
     }
+
+    [Theory]
+    [InlineData(0.29, 0.001)]
+    [InlineData(1.1, 0.03)]
+    public void Metrics_that_wait_for_a_backend_commit_are_not_a_lack_of_CPU(double response, double gcPause)
+    {
+        var metrics = WithCommits(0.3, 0.6) with
+        {
+            ResponseTime = Seconds(response),
+            LatestResponseTime = Seconds(response),
+            MeanGcPause = Seconds(gcPause),
+        };
+
+        Diagnose(Healthy, new(0.7, 0.6) { Metrics = metrics }, Healthy).Should()
+            .Be(("slow_disk", "m2", "WAL fsync is slow: m2 300 ms (recommended: under 10 ms)"));
+    }
+
+    [Theory]
+    [InlineData(0.09, 0.18, false)]
+    [InlineData(0.4, 0.8, true)]
+    public void Slow_disk_is_critical_if_its_commits_would_page(double fsync, double commit, bool isCritical) =>
+        _cluster.Run(30, Healthy, new(fsync) { Metrics = WithCommits(fsync, commit) }, Healthy)[^1].MostUrgent!.Level.Should()
+            .Be(isCritical ? Severity.Critical : Severity.Warning);
 
     [Fact]
     public void Slow_path_from_the_exporter_is_not_a_lack_of_CPU() =>
@@ -143,6 +167,9 @@ public sealed class DegradationCauseTests
             .EndWith("the members' metrics rule out a lack of CPU (metrics served in up to 10 ms), increased client load and elections");
         diagnosis.FormatFindings().Should().ContainSingle().Which.Consequences.Should().HaveCount(2);
     }
+
+    private static MemberMetricsSummary WithCommits(double fsync, double commit) =>
+        WithFsyncs(fsync) with { BackendCommit = Disk((commit, 20)), RecentBackendCommit = Disk((commit, 4)) };
 
     private static MemberMetricsSummary WithPeers(params (ulong Id, double Seconds)[] peers) =>
         Normal with { PeerRoundTrips = [.. peers.Select(peer => new PeerRoundTrip(peer.Id, Peer((peer.Seconds, 4))))] };
