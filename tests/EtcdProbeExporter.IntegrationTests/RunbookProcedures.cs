@@ -48,6 +48,8 @@ internal static class RunbookProcedures
 
     public static string VerifyRestore => Find("EtcdQuorumLost", "etcd_ready");
 
+    public static string TestWrite => Find("EtcdQuorumLost", "the cluster accepts writes");
+
     public static string ShowCertificate => Find("EtcdCertificateExpiring", "s_client");
 
     public static string RenewCertificates => Find("EtcdCertificateExpiring", "certs renew");

@@ -12,6 +12,8 @@ public sealed class RunbookRestoreTests
 
     private const string ShareCopy = $"cp /var/tmp/*.copy {SimulatedNode.SharedDirectory}/";
 
+    private const string ApiServerManifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+
     /// <summary>The replaced nodes start first. If they missed the restored data, they would form an empty cluster.</summary>
     [RootFact("ip")]
     [Trait("Run", "quick")]
@@ -92,16 +94,16 @@ public sealed class RunbookRestoreTests
 
     [KubeadmFact("ip")]
     [Trait("EachRelease", "no")]
-    public async Task Kubeadm_survivor_is_restored_alone_and_the_other_members_rejoin()
+    public async Task Kubeadm_survivor_is_restored_alone_and_every_node_gets_its_member_and_API_server_back()
     {
-        const string ApiServerManifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm, NodeLayout.Kubeadm, NodeLayout.Kubeadm]);
         var survivor = cluster.Nodes[0];
         await cluster.EtcdctlAsync(survivor, "put known before");
         await Task.WhenAll(cluster.Nodes.Skip(1).Select(node => node.StopEtcdAsync()));
 
-        await cluster.PasteAsync(survivor, StopForRestore, CopyDatabase, ShareCopy).SucceedsAsync();
-        await survivor.RunAsync($"test ! -e {ApiServerManifest}");
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, StopForRestore).SucceedsAsync()));
+        await Task.WhenAll(cluster.Nodes.Select(node => node.RunAsync($"test ! -e {ApiServerManifest}")));
+        await cluster.PasteAsync(survivor, CopyDatabase, ShareCopy).SucceedsAsync();
         await cluster.PasteAsync(survivor, UseCopy, $"INITIAL_CLUSTER=m1={survivor.PeerUrl}", Restore).SucceedsAsync();
         await cluster.WaitUntilServingAsync(survivor);
         var output = await cluster.PasteAsync(survivor, UseCopy, VerifyRestore).SucceedsAsync();
@@ -119,6 +121,54 @@ public sealed class RunbookRestoreTests
         foreach (var node in cluster.Nodes)
         {
             (await cluster.EtcdctlAsync(node, "get known")).Should().Be("known\nbefore\n");
+            (await node.RunAsync("ls /etc/kubernetes/manifests")).Should().Be("etcd.yaml\nkube-apiserver.yaml\n", "of {0}", node.Name);
         }
+
+        await cluster.PasteAsync(survivor, TestWrite).SucceedsAsync();
+    }
+
+    /// <summary>Releases differ in whether a restore marks the revision as compacted.</summary>
+    [RootFact("ip", "curl")]
+    public async Task Restore_of_a_snapshot_with_an_alarm_stops_until_the_alarm_is_cleared()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        string[] variables = [RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}"];
+        await node.RunAsync($"etcdctl put known before; mkdir /etc/kubernetes/manifests; touch {ApiServerManifest}");
+        (string Alarm, string[] Remedy)[] cases = [("NOSPACE", [Compact, Defragment, DisarmNoSpace]), ("CORRUPT", [DisarmCorrupt])];
+
+        foreach (var (alarm, remedy) in cases)
+        {
+            await node.RunAsync($$"""
+                curl -sf 127.0.0.1:2379/v3/maintenance/alarm -d '{"action": "ACTIVATE", "memberID": 1, "alarm": "{{alarm}}"}'
+                etcdctl snapshot save /var/tmp/snapshot.db
+                """);
+            (await cluster.PasteAsync(node, [StopForRestore, .. variables, Restore]).SucceedsAsync()).Should().NotContain("OK: ");
+
+            var output = await cluster.PasteAsync(node, [.. variables, VerifyRestore]).StopsAsync($"alarm:{alarm}");
+            output += await cluster.PasteAsync(node, TestWrite).StopsAsync($"alarm:{alarm}");
+
+            output.Should().NotContain("OK: ");
+            await node.RunAsync($"test ! -e {ApiServerManifest}");
+            await cluster.PasteAsync(node, [.. remedy, .. variables, VerifyRestore, TestWrite]).SucceedsAsync();
+            await node.RunAsync($"test -e {ApiServerManifest}; etcdctl put known after");
+        }
+    }
+
+    /// <summary>The restored cluster has no alarm until its first write exceeds the quota.</summary>
+    [RootFact("ip")]
+    [Trait("EachRelease", "no")]
+    public async Task Restore_of_a_snapshot_above_the_quota_stops_at_the_test_write()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("printf %0500000d 0 | etcdctl put large; etcdctl snapshot save /var/tmp/snapshot.db");
+        await node.ConfigureAsync(("quota-backend-bytes", "200000"));
+
+        var output = await cluster
+            .PasteAsync(node, StopForRestore, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}", Restore, VerifyRestore)
+            .StopsAsync("STOP: the cluster rejects writes");
+
+        output.Should().Contain("database space exceeded").And.NotContain("OK: ");
     }
 }
