@@ -45,14 +45,15 @@ internal sealed class RunbookShell : IDisposable
 
         // https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-certs/
         ["kubeadm"] = "certs check-expiration",
-        ["kubectl"] = @"delete|-n [\w-]+ describe pod \S+"
+        ["kubectl"] = @"delete|create configmap [\w-]+|-n [\w-]+ describe pod \S+"
             + @"|-n [\w-]+ logs (-l \S+ --prefix|etcd-\S+ -c \S+) (--since \d+m|--tail \d+)",
         ["mtr"] = @"-rwc \d+ \S+",
         ["ping"] = @"-M do -s \d+ -c \d+ \S+",
         ["systemctl"] = @"(start|stop|restart) [\w-]+",
 
         // https://www.talos.dev/latest/reference/cli/
-        ["talosctl"] = @"etcd remove-member|-n \S+ (logs (etcd|-k \w+)|containers -k|etcd (status|snapshot \S+)|shutdown"
+        ["talosctl"] = @"etcd remove-member|-n \S+ (logs (etcd|-k \w+)|containers -k|etcd (status|alarm list|snapshot \S+)"
+            + @"|shutdown --force|reboot|get volumestatus ETCD"
             + @"|bootstrap --recover-from=\S+|reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL)",
     };
 
