@@ -24,8 +24,12 @@ public sealed class RunbookCommandTests
         var alertmanagerAddress = $"127.0.0.1:{Ports.Next()}";
         await using var alertmanager = await StartAlertmanagerAsync(shell.WorkingDirectory, alertmanagerAddress);
         await Condition.EventuallyAsync(async () => (await prometheus.QueryAsync("vector(1)")).Count > 0, WaitTimeout, "Prometheus is up");
-        var podLogs = Directory.CreateDirectory(Path.Combine(shell.WorkingDirectory, "kube-system_etcd-node-1_uid/etcd"));
-        await File.WriteAllTextAsync(Path.Combine(podLogs.FullName, "0.log"), etcd.Members[0].Log);
+        foreach (var podNamespace in (string[])["kube-system", "openshift-etcd"])
+        {
+            var podLogs = Directory.CreateDirectory(Path.Combine(shell.WorkingDirectory, $"{podNamespace}_etcd-node-1_uid/etcd"));
+            await File.WriteAllTextAsync(Path.Combine(podLogs.FullName, "0.log"), etcd.Members[0].Log);
+        }
+
         await File.WriteAllTextAsync(
             Path.Combine(shell.WorkingDirectory, "audit.log"),
             """{"kind":"Event","stage":"ResponseComplete","requestURI":"/api/v1/pods","verb":"list","user":{"username":"admin"}}""");

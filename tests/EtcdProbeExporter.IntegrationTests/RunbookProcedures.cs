@@ -9,7 +9,7 @@ internal static class RunbookProcedures
     public static readonly IReadOnlyList<string> Pages =
     [
         "Platforms", "MemberWillNotStart", "DatabaseSpace", "EtcdQuorumLost", "EtcdCertificateExpiring", "EtcdAlarmNoSpace",
-        "EtcdAlarmCorrupt", "EtcdBackupOld", "EtcdBackupSmall",
+        "EtcdAlarmCorrupt", "EtcdBackupOld", "EtcdBackupSmall", "OpenShift",
     ];
 
     public static string Functions => Find("Platforms", "etcd_find() {");

@@ -33,7 +33,7 @@ internal sealed class RunbookShell : IDisposable
     /// <summary>The valid arguments of each stubbed program, according to its help or man page.</summary>
     private static readonly Dictionary<string, string> StubUsages = new(StringComparer.Ordinal)
     {
-        ["crictl"] = @"ps -a --name \S+ -q|logs --tail \d+ \w+",
+        ["crictl"] = @"ps -a --name \S+ -q|ps -q --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop \w+",
         ["dmesg"] = "-T", // Only root may read the kernel log.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+ \d+",
@@ -48,6 +48,9 @@ internal sealed class RunbookShell : IDisposable
         ["kubectl"] = @"delete|create configmap [\w-]+|-n [\w-]+ describe pod \S+"
             + @"|-n [\w-]+ logs (-l \S+ --prefix|etcd-\S+ -c \S+) (--since \d+m|--tail \d+)",
         ["mtr"] = @"-rwc \d+ \S+",
+        ["mv"] = @"-n /\S+ /\S+",
+        ["oc"] = @"get clusteroperator etcd -o wide|-n [\w-]+ (rsh -c etcdctl etcd-\S+ bash"
+            + @"|logs (etcd-\S+ -c etcd|deployment/\S+) (--since \d+m|--previous))",
         ["ping"] = @"-M do -s \d+ -c \d+ \S+",
         ["systemctl"] = @"(start|stop|restart) [\w-]+",
 
