@@ -36,13 +36,13 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: none, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster none: no complete backup matches /b/*.db. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              description: "Cluster none: no complete backup matches /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=none"
           - exp_labels: { severity: warning, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=hangs"
       - eval_time: 50m
@@ -51,7 +51,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
-              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=hangs"
   - name: 'EtcdBackupSmall fires below half the usual size until a full backup follows, and ignores a slightly smaller or first backup'

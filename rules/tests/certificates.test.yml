@@ -69,31 +69,31 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 9d 22h 59m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 9d 22h 59m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'c:2379', etcd_member: m-c, node: c, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint c:2379 (member m-c, node c, cluster prod): the certificate on its client port, or a CA in its chain, expires in 19d 22h 59m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint c:2379 (member m-c, node c, cluster prod): the certificate on its client port, or a CA in its chain, expires in 19d 22h 59m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 59m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 59m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'e:2379', etcd_member: m-e, node: e, side: peer }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint e:2379 (member m-e, node e, cluster prod): the certificate on its peer port, or a CA in its chain, expires in 4d 22h 59m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint e:2379 (member m-e, node e, cluster prod): the certificate on its peer port, or a CA in its chain, expires in 4d 22h 59m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Cluster prod: the exporter's client certificate expires in 4d 22h 59m 0s. Do now: Renew the expiring certificate."
+              description: "Cluster prod: the exporter's client certificate expires in 4d 22h 59m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2h
@@ -102,31 +102,31 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 9d 22h 0m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 9d 22h 0m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'c:2379', etcd_member: m-c, node: c, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint c:2379 (member m-c, node c, cluster prod): the certificate on its client port, or a CA in its chain, expires in 19d 22h 0m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint c:2379 (member m-c, node c, cluster prod): the certificate on its client port, or a CA in its chain, expires in 19d 22h 0m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 0m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 0m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'e:2379', etcd_member: m-e, node: e, side: peer }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint e:2379 (member m-e, node e, cluster prod): the certificate on its peer port, or a CA in its chain, expires in 4d 22h 0m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint e:2379 (member m-e, node e, cluster prod): the certificate on its peer port, or a CA in its chain, expires in 4d 22h 0m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
-              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 0m 0s. New TLS connections will then fail. Do now: Renew the expiring certificate."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 0m 0s. New TLS connections will then fail. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
   - name: 'Short-lived certificates do not warn permanently, and page when renewal is long overdue'
@@ -162,7 +162,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 6h 0m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 6h 0m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10h
@@ -171,12 +171,12 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate expires soon."
-              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 2h 0m 0s. Do now: Renew the expiring certificate."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 2h 0m 0s. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
-              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 2h 0m 0s. New TLS connections will then fail. Do now: Renew the expiring certificate."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 2h 0m 0s. New TLS connections will then fail. Do now: Renew the expiring certificate, as the runbook describes for your platform."
               runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"

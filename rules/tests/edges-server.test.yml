@@ -416,7 +416,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'high:1', etcd_cluster: prod, etcd_member: m1, node: high }
             exp_annotations:
               summary: "etcd member is running out of file descriptors."
-              description: "Member high:1 (m1, node high, cluster prod) is using 80.09% of the file descriptors available for client connections. It stops accepting new clients at about 100%. Do now: Find the client that holds the most connections to member m1: on node high, ss -tn lists them. Fix that client, or raise the member's open file limit."
+              description: "Member high:1 (m1, node high, cluster prod) is using 80.09% of the file descriptors available for client connections. It stops accepting new clients at about 100%. Do now: Find the client that holds the most connections to member m1: on node high, ss -tn lists them. Fix that client, or raise the member's open file limit as the runbook describes."
               runbook_url: "etcd-probe-exporter runbook EtcdOpenFilesHigh"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7m

@@ -758,7 +758,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 12m
@@ -781,7 +781,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
   - name: 'EtcdAlarmCorrupt fires once per member, regardless of which endpoints report the alarm, and resolves'
@@ -903,7 +903,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d }
             exp_annotations:
               summary: "etcd learner is lagging or has not been promoted."
-              description: "Endpoint d:2379 (member m-d, node d, cluster prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Check that the learner has caught up with the leader, then promote it."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes."
               runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 35m

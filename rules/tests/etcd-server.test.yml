@@ -506,7 +506,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member a:2379 (node a, job etcd): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if the size in use is well below the quota."
+              description: "Member a:2379 (node a, job etcd): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
       - eval_time: 45m

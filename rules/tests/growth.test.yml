@@ -168,7 +168,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are running different versions."
-              description: "Cluster prod has been running 2 different etcd versions for 1 hour. Do now: Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
+              description: "Cluster prod has been running 2 different etcd versions for 1 hour. Do now: Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue."
               runbook_url: "etcd-probe-exporter runbook EtcdVersionsDiffer"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 130m
@@ -199,7 +199,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m4, node: d }
             exp_annotations:
               summary: "etcd learner is lagging or has not been promoted."
-              description: "Endpoint d:2379 (member m4, node d, cluster prod) has been a learner for an hour. Do now: Check that the learner has caught up with the leader, then promote it."
+              description: "Endpoint d:2379 (member m4, node d, cluster prod) has been a learner for an hour. Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes."
               runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 120m

@@ -180,7 +180,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member m1 (endpoint 10.0.0.1:2379, node 10.0.0.1) and rejects all writes. Do now: Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+              description: "Cluster prod has a NOSPACE alarm on member m1 (endpoint 10.0.0.1:2379, node 10.0.0.1) and rejects all writes. Do now: Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 5m
@@ -332,13 +332,13 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: '127.0.0.1:2379', etcd_cluster: prod, etcd_member: m1, node: 127.0.0.1 }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member 127.0.0.1:2379 (m1, node 127.0.0.1, cluster prod): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if the size in use is well below the quota."
+              description: "Member 127.0.0.1:2379 (m1, node 127.0.0.1, cluster prod): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member 10.0.0.3:2379 (node worker-3, job etcd): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if the size in use is well below the quota."
+              description: "Member 10.0.0.3:2379 (node worker-3, job etcd): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
   - name: 'A blocked write makes the alert pending before it times out; an election, a slow disk or an unresponsive member does not'

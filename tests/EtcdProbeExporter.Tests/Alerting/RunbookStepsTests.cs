@@ -48,6 +48,27 @@ public sealed class RunbookStepsTests
         alert.Annotations["description"].Should()
             .NotMatchRegex(@"(?i)(?<!not |never )\b(stop|restart|kill) (the |that |this )?(member|etcd\b(?!-)|\{\{)", alert.Alert));
 
+    /// <summary>On OpenShift, the etcd operator undoes or races with these changes, and only the runbooks say what to do instead.</summary>
+    [Fact]
+    public void Step_that_changes_what_an_operator_owns_refers_to_a_runbook_that_covers_OpenShift()
+    {
+        const string OwnedByOperator = @"(?i)(?<!not |never )\b(replace member|promote|member add|newly added|remove it|force-new-cluster"
+            + @"|initial-cluster|manifest|raise the|enable auto-compaction|configure a|renew the (?!exporter)|snapshot (save|restore)"
+            + @"|take a (manual )?backup|restore the cluster|upgrade (etcd|to|one)|lower the interface MTU)";
+        var steps = AlertCatalog.All.SelectMany(alert => RunbookSteps.ForAlert(alert.Name).Steps.Select(step => (alert.Name, step.Text)))
+            .Concat(RuleFiles.Alerts.Select(rule => (Name: rule.Alert!, Text: rule.Annotations["description"].Split(" Do now: ")[^1])));
+
+        steps.Where(step => Regex.IsMatch(step.Text, OwnedByOperator)).Should().NotBeEmpty().And.AllSatisfy(step =>
+        {
+            var reference = Regex.Match(step.Text, @"[Tt]he runbook(?: (?<name>[A-Z]\w+))?");
+            reference.Success.Should().BeTrue("\"{0}\" must refer to a runbook", step.Text);
+
+            // A runbook may leave the procedure to a shared page.
+            var page = reference.Groups["name"].Success ? reference.Groups["name"].Value : step.Name;
+            ShippedFiles.FindRunbook(page).Should().ContainAny("(OpenShift.md", "(DatabaseSpace.md#raise-the-quota)");
+        });
+    }
+
     [Fact]
     public void Write_stalled_runbook_selects_the_step_for_the_stall_location()
     {

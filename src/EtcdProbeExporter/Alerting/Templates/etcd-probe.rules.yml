@@ -991,7 +991,7 @@ groups:
           description: >-
             ${endpoint} {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries behind (threshold
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
-            Do now: Check that the learner has caught up with the leader, then promote it.
+            Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## The thresholds also consider the remaining fraction of the lifetime. A one-year certificate opens a ticket a month before it expires. A
@@ -1023,7 +1023,7 @@ groups:
             {{ if $labels.etcd_endpoint }}${endpoint}: the certificate on its {{ $labels.side }} port, or a CA in its
             chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires in
             {{ $value | humanizeDuration }}. New TLS connections will then fail.
-            Do now: Renew the expiring certificate.
+            Do now: Renew the expiring certificate, as the runbook describes for your platform.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdCertificateExpiring # ticket
@@ -1053,7 +1053,7 @@ groups:
             {{ if $labels.etcd_endpoint }}${endpoint}: the certificate on its {{ $labels.side }} port, or a CA in its
             chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires in
             {{ $value | humanizeDuration }}.
-            Do now: Renew the expiring certificate.
+            Do now: Renew the expiring certificate, as the runbook describes for your platform.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
@@ -1074,7 +1074,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup matching {{ $labels.pattern }} is
             {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches {{ $labels.pattern }}{{ else }}the
             exporter cannot list {{ $labels.pattern }}{{ end }}.
-            Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup.
+            Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdBackupSmall

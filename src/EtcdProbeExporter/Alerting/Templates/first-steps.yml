@@ -1,5 +1,7 @@
 # The first step for each alert. A key lists the causes that a step applies to; "otherwise" is the default and ends the alert description.
 # {endpoint}, {member}, {node} and {cluster} are replaced with their values.
+# The exporter does not know the platform. A step that changes members, flags, certificates, backups or the release must therefore refer to a
+# runbook that covers OpenShift, where an operator owns them.
 EtcdAlarmCorrupt:
   data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
   data_agree: "Disarm the alarm with etcdctl alarm disarm. The exporter compared the hashes of all members, and they match."
@@ -13,17 +15,17 @@ EtcdAlarmNoSpace:
   space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
   no_space: "Free database space: most of the file is in use. Find what fills it, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. The runbook DatabaseSpace has the remaining steps."
   fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
-  otherwise: "Find what fills the database. Raise the quota, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+  otherwise: "Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
 EtcdBackendCommitSlow:
   otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
 EtcdBackupOld:
   not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
-  otherwise: "Take a manual backup of cluster {cluster} with etcdctl snapshot save. Then find out why the scheduled backup is missing."
+  otherwise: "Take a manual backup of cluster {cluster}, as the runbook describes for your platform. Then find out why the scheduled backup is missing."
 EtcdBackupSmall:
   otherwise: "Verify the checksum of the latest backup of cluster {cluster}. If it is wrong, take a new backup."
 EtcdCertificateExpiring:
-  client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring. etcd loads a renewed certificate without a restart, but needs one for a new CA."
-  peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring. etcd loads a renewed certificate without a restart, but needs one for a new CA."
+  client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
+  peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
   credentials: "Correct the exporter's credential files: the CA, certificate and key must match. The exporter reloads them automatically."
   otherwise: "Renew the exporter's client certificate for cluster {cluster}. The exporter reloads the files automatically."
 EtcdClusterReadsFailing:
@@ -39,10 +41,10 @@ EtcdDatabaseFillingUp:
 EtcdDatabaseFragmented:
   otherwise: "Defragment member {member} during low traffic, while all other members are healthy. The member serves no requests during defragmentation."
 EtcdDatabaseGrowing:
-  otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction. Otherwise, find the client whose data keeps growing."
+  otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction as the runbook describes. Otherwise, find the client whose data keeps growing."
 EtcdDatabaseQuotaLow:
   not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
-  otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if the size in use is well below the quota."
+  otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
 EtcdDiskSpaceLow:
   otherwise: "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the data directory."
 EtcdDiskStalled:
@@ -67,7 +69,7 @@ EtcdEndpointDown:
   no_client_certificate: "Correct the exporter's credentials: {endpoint} requires a client certificate. Set cert_file and key_file, or --cert and --key."
   client_certificate_expired: "Renew the exporter's client certificate. The exporter reloads the files automatically, and etcd needs no change."
   client_certificate_refused: "Correct the exporter's client certificate. It must allow client authentication and be signed by a CA that {endpoint} trusts."
-  certificate_expired: "Renew the server certificate of {endpoint}. etcd loads a renewed certificate without a restart."
+  certificate_expired: "Renew the server certificate of {endpoint}, as the runbook EtcdCertificateExpiring describes for your platform. etcd loads a renewed certificate without a restart."
   certificate_of_another_name: "Correct the exporter's configuration: address {endpoint} by a name listed in its certificate, or set server_name to such a name."
   certificate_untrusted: "Correct the exporter's credentials: set ca_file or --cacert to the CA of {endpoint}."
   no_user: "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user."
@@ -105,19 +107,19 @@ EtcdFrequentLeaderChanges:
 EtcdHeartbeatsLate:
   otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
 EtcdLargePacketsLost:
-  otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP."
+  otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
 EtcdLearnerLagging:
   behind: "Check whether member {member} is catching up. If it is not, check the disk of node {node} and its network path to the leader."
-  otherwise: "Promote member {member} with etcdctl member promote, or remove it if it is not needed."
+  otherwise: "Promote member {member}, or remove it if it is not needed. Read the runbook first, because some platforms promote learners themselves."
 EtcdLeaseFailing:
   not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
-  ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd if it is older than 3.4.31 or 3.5.13, which can expire leases early."
+  ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd as the runbook describes if it is older than 3.4.31 or 3.5.13."
   leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. Repair the leader first; the peer network needs no change."
   otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, stop the client that creates them. Otherwise, transfer leadership to another member."
 EtcdMemberListMismatch:
   not_probed, learner_not_probed: "Add the missing member to the exporter's endpoints for cluster {cluster}, or set discover: true to follow the member list."
   not_in_member_list: "Correct the exporter's configuration: delete the endpoint of the removed member."
-  never_started: "Start the newly added member {member} with --initial-cluster-state=existing. Unless it is a learner, it already counts toward the quorum size."
+  never_started: "Start the newly added member {member}, as the runbook MemberWillNotStart describes. Unless it is a learner, it already counts toward the quorum size."
   learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
   duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
   original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
@@ -126,7 +128,7 @@ EtcdMemberListMismatch:
 EtcdNoLeader:
   otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
 EtcdOpenFilesHigh:
-  otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or raise the member's open file limit."
+  otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or raise the member's open file limit as the runbook describes."
 EtcdPeerNetworkSlow:
   slow_peer_link: "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. Do not restart member {member}."
   otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late."
@@ -172,14 +174,14 @@ EtcdStaleLeader:
 EtcdTermDivergence:
   otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
 EtcdVersionsDiffer:
-  loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade one member at a time to the fixed patch release or later."
-  otherwise: "Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
+  loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade to the fixed patch release or later, one member at a time, as the runbook describes."
+  otherwise: "Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue."
 EtcdWalFsyncSlow:
   otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
 EtcdWatchStalled:
   otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
 EtcdWatchStarved:
-  otherwise: "Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or 3.5.8 and later), one member at a time, starting on {node}. /health and /metrics move to that listener."
+  otherwise: "Configure a separate HTTP listener (listen-client-http-urls) as the runbook describes, one member at a time, starting on {node}. /health and /metrics move to that listener."
 EtcdWatchersSlow:
   otherwise: "Find the client that is not reading its watches: on node {node}, ss -tn shows a full Send-Q. Restart that client, not the member."
 EtcdWriteErrorBudgetBurn:
