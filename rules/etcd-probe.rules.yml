@@ -408,7 +408,7 @@ groups:
           summary: etcd members are running different versions.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for 1 hour. Do now: Finish
-            the upgrade one member at a time. Wait until each member is healthy before you continue.
+            the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -767,7 +767,7 @@ groups:
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}): requests with a 4 KiB value fail while small ones succeed. The likely cause is an
             MTU mismatch on the network path. Do now: Restore connectivity to {{ $labels.node }} for large packets: lower the
-            interface MTU on both sides to the path MTU, and allow ICMP.
+            interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -880,8 +880,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ if $labels.etcd_member }} on member {{ $labels.etcd_member }}
             (endpoint {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
-            {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Find what fills the database. Raise the quota,
-            or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.
+            {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Find what fills the database. Raise the quota
+            as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1315,8 +1315,8 @@ groups:
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range
-            reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or
-            3.5.8 and later), one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
+            reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls) as the runbook
+            describes, one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1344,7 +1344,7 @@ groups:
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}) {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries
             behind (threshold 5000){{ else }}has been a learner for an hour{{ end }}. Do now: Check that the learner has caught up
-            with the leader, then promote it.
+            with the leader, then promote it as the runbook describes.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1384,7 +1384,8 @@ groups:
             {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
             {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}): the certificate on its {{ $labels.side }} port,
             or a CA in its chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires
-            in {{ $value | humanizeDuration }}. New TLS connections will then fail. Do now: Renew the expiring certificate.
+            in {{ $value | humanizeDuration }}. New TLS connections will then fail. Do now: Renew the expiring certificate, as the
+            runbook describes for your platform.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1424,7 +1425,8 @@ groups:
             {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
             {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}): the certificate on its {{ $labels.side }} port,
             or a CA in its chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires
-            in {{ $value | humanizeDuration }}. Do now: Renew the expiring certificate.
+            in {{ $value | humanizeDuration }}. Do now: Renew the expiring certificate, as the runbook describes for your
+            platform.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -1450,7 +1452,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup matching {{ $labels.pattern }} is
             {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches
             {{ $labels.pattern }}{{ else }}the exporter cannot list {{ $labels.pattern }}{{ end }}. Do now: Check the backup job
-            and its directory, and run etcdctl snapshot save if there is no recent backup.
+            and its directory, and take a backup as the runbook describes if there is no recent one.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query

@@ -307,7 +307,7 @@ groups:
             clients at about 100%. Do now: Find the client that holds the most connections to member
             {{ or $labels.etcd_member $labels.instance }}: on node
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}, ss -tn lists
-            them. Fix that client, or raise the member's open file limit.
+            them. Fix that client, or raise the member's open file limit as the runbook describes.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
@@ -359,8 +359,8 @@ groups:
             {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
             {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
             {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find what fills the
-            database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. Defragmentation helps only if
-            the size in use is well below the quota.
+            database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes.
+            Defragmentation helps only if much of the file is unused.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
             etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
