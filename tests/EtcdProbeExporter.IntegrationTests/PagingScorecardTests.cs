@@ -24,6 +24,8 @@ public sealed class PagingScorecardTests
         new("two-killed", "Two of three members are killed", "EtcdQuorumLost", DeadlineSeconds: 45),
         new("no-space", "The database reaches its quota", "EtcdAlarmNoSpace", DeadlineSeconds: 30),
         new("split-brain", "A member restarts as a separate cluster", "EtcdSplitBrain", DeadlineSeconds: 30),
+        new("hung-disk-during-defragmentation", "A defragmenting follower's disk hangs", "EtcdDiskStalled", DeadlineSeconds: 150),
+        new("long-leader-defragmentation", "A defragmentation blocks the leader for 4 minutes", "EtcdLeaseFailing", DeadlineSeconds: 150),
         new("calm", "No fault"),
         new("disk-hiccup", "fdatasync takes 600 ms on one follower for 10s, once"),
         new("commits-below-threshold", "Every backend commit takes 140 ms"),
@@ -31,6 +33,10 @@ public sealed class PagingScorecardTests
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = "EtcdFrequentLeaderChanges" },
         new("one-member-down", "The leader is killed and stays down") { MustWarn = "EtcdEndpointDown" },
         new("defragmentation", "A defragmentation blocks a follower for 30s"),
+        new("rolling-defragmentation", "Defragmentations block each member for 60s, 38s apart, the leader last")
+        {
+            MustNotFire = "EtcdEndpointDown",
+        },
         new("exporter-restart", "An exporter is down for 20s") { MustNotFire = "EtcdProbeStale" },
         new("exporter-cut-off", "An additional exporter is cut off from all members") { MustWarn = "EtcdProbeExporterIsolated" },
     ];

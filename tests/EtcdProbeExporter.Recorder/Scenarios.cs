@@ -32,6 +32,9 @@ internal static class Scenarios
             EtcdArguments = ["--quota-backend-bytes", "8388608"],
         },
         new("split-brain", Minutes(2), StartFollowerAsNewClusterAsync),
+        new("hung-disk-during-defragmentation", Minutes(4), HangDiskDuringDefragmentationAsync),
+        new("long-leader-defragmentation", Minutes(6), async run =>
+            await DefragmentAsync(run, await run.Etcd.WaitForLeaderAsync(), Minutes(4))),
 
         new("calm", Minutes(6), _ => Task.CompletedTask),
         new("disk-hiccup", Minutes(6), async run => await SlowDownBrieflyAsync(await run.Etcd.GetFollowerAsync())) { HasClients = false },
@@ -42,7 +45,8 @@ internal static class Scenarios
         new("rolling-restart-of-three", Minutes(7), RestartEachAsLeaderAsync),
         new("rolling-restart-of-five", Minutes(8), RestartEachAsLeaderAsync) { Members = 5 },
         new("one-member-down", Minutes(6), async run => await (await run.Etcd.WaitForLeaderAsync()).KillAsync()),
-        new("defragmentation", Minutes(6), DefragmentFollowerAsync),
+        new("defragmentation", Minutes(6), async run => await DefragmentAsync(run, await run.Etcd.GetFollowerAsync(), Seconds(30))),
+        new("rolling-defragmentation", Minutes(6), DefragmentEachMemberAsync),
         new("exporter-restart", Minutes(4), run => run.RestartFirstExporterAsync(downtime: Seconds(20))),
         new("exporter-cut-off", Minutes(7), run => Task.WhenAll(run.Relays.Select(relay => relay.SetModeAsync(RelayMode.Silent))))
         {
@@ -84,12 +88,34 @@ internal static class Scenarios
         }
     }
 
-    /// <summary>The delayed rename locks the backend for as long as the defragmentation of a large database does.</summary>
-    private static async Task DefragmentFollowerAsync(ScenarioRun run)
+    /// <summary>
+    /// Defragments as OpenShift's operator does: the leader last, with a pause of 38s (cluster-etcd-operator, minDefragWaitDuration and
+    /// pollWaitDuration in pkg/operator/defragcontroller/defragcontroller.go). The minute for each member is the operator's
+    /// DefragDialTimeout in pkg/etcdcli/etcdcli.go.
+    /// </summary>
+    private static async Task DefragmentEachMemberAsync(ScenarioRun run)
+    {
+        var leader = await run.Etcd.WaitForLeaderAsync();
+        foreach (var member in run.Etcd.Members.OrderBy(member => member == leader))
+        {
+            await DefragmentAsync(run, member, Minutes(1));
+            await Task.Delay(Seconds(38));
+        }
+    }
+
+    /// <summary>The member reports a defragmentation for as long as the disk hangs, which must not hide the disk.</summary>
+    private static async Task HangDiskDuringDefragmentationAsync(ScenarioRun run)
     {
         var member = await run.Etcd.GetFollowerAsync();
-        await using var delay = await member.DelayRenamesAsync(Seconds(30));
-        await run.Etcd.EtcdctlAsync(["defrag", "--command-timeout", "2m"], member.Endpoint);
+        await run.DelayFdatasyncAsync(member, Hang);
+        run.Own(RunningProcess.Start(run.Etcd.Release.Etcdctl, ["--endpoints", member.Endpoint, "--command-timeout", "1h", "defrag"]));
+    }
+
+    /// <summary>The delayed rename locks the backend for as long as the defragmentation of a large database does.</summary>
+    private static async Task DefragmentAsync(ScenarioRun run, EtcdMember member, TimeSpan duration)
+    {
+        await using var delay = await member.DelayRenamesAsync(duration);
+        await run.Etcd.EtcdctlAsync(["defrag", "--command-timeout", "10m"], member.Endpoint);
     }
 
     private static TimeSpan Minutes(int count) => TimeSpan.FromMinutes(count);
