@@ -34,7 +34,7 @@ public sealed class RulesTests
     [Fact]
     public void Alerts_and_runbooks_match_one_to_one() =>
         Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
-            .Should().BeEquivalentTo(ExpectedAlerts.Concat(["README", "DatabaseSpace", "MemberWillNotStart", "Platforms"]));
+            .Should().BeEquivalentTo(ExpectedAlerts.Concat(["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms"]));
 
     [Fact]
     public void Every_alert_has_a_severity_a_summary_a_description_and_links() => RuleFiles.Alerts.Should().AllSatisfy(alert =>

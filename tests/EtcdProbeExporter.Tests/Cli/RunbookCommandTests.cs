@@ -47,7 +47,9 @@ public sealed class RunbookCommandTests
         {
             var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n');
 
-            lines.Should().OnlyContain(text => text.Length <= 100 || text.StartsWith("    ") || text.Contains('`'), name);
+            // A URL cannot be wrapped, so it may fill a longer line on its own.
+            lines.Where(text => text.Trim().Contains(' ')).Should()
+                .OnlyContain(text => text.Length <= 100 || text.StartsWith("    ") || text.Contains('`'), name);
             lines.Should().OnlyContain(text => text.Count(c => c == '`') % 2 == 0, "a command must not be split across lines");
         }
     }
@@ -135,7 +137,7 @@ public sealed class RunbookCommandTests
         cli.ExitCode.Should().Be(0);
         cli.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]).Should().Equal(
             AlertCatalog.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal)
-                .Concat(["DatabaseSpace", "MemberWillNotStart", "Platforms"]));
+                .Concat(["DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms"]));
     }
 
     [Theory]

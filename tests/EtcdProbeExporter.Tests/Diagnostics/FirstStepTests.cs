@@ -79,7 +79,7 @@ public sealed class FirstStepTests
         var replaced = TestClusters.CreateEndpoint(3, null, 3, [.. all.Select(o => (o, reason, detail))]);
         var state = TestClusters.CreateState([.. others, replaced]);
 
-        Diagnosis.Diagnose(state).FirstStep!.Text.Should().Contain("--initial-cluster-state=existing");
+        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the newly added member http://m3:2380");
     }
 
     [Fact]
