@@ -25,7 +25,7 @@ public sealed class RunbookOpenShiftTests
     private static string[] HarmlessBlocks =>
     [
         Connect, LogIn, NameMember, ShowSizes, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
-        NameSnapshot, CheckSnapshot,
+        NameSnapshotSource, NameSnapshot, CheckSnapshot,
     ];
 
     [RootFact("ip")]

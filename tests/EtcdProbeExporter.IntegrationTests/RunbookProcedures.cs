@@ -60,6 +60,8 @@ internal static class RunbookProcedures
 
     public static string DisarmCorrupt => Find("EtcdAlarmCorrupt", "alarm disarm");
 
+    public static string NameSnapshotSource => Find("EtcdBackupOld", "export ONE");
+
     public static string SaveSnapshot => Find("EtcdBackupOld", "snapshot save");
 
     public static string NameSnapshot => Find("EtcdBackupSmall", "export SNAPSHOT");

@@ -132,7 +132,7 @@ public sealed partial class RunbookRemediationTests
         await cluster.PasteAsync(healthy, DisarmNoSpace).StopsAsync("STOP: see EtcdAlarmCorrupt");
         await cluster.PasteAsync(healthy, Defragment).StopsAsync("STOP: see EtcdAlarmCorrupt");
         await cluster.PasteAsync(damaged, NameMember, Replace).StopsAsync("STOP: this node runs m3, not m1");
-        await cluster.PasteAsync(healthy, SaveSnapshot).SucceedsAsync();
+        await cluster.PasteAsync(healthy, NameSnapshotSource, SaveSnapshot).SucceedsAsync();
 
         await cluster.ReplaceMemberAsync(damaged, cluster.Nodes.Take(2));
         await cluster.PasteAsync(healthy, DisarmCorrupt).SucceedsAsync();

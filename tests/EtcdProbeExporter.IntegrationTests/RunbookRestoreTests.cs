@@ -56,7 +56,7 @@ public sealed class RunbookRestoreTests
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.Get("3.4"));
         var node = cluster.Nodes[0];
         await node.RunAsync("etcdctl put known before");
-        await cluster.PasteAsync(node, SaveSnapshot.Replace("10.0.0.1", "127.0.0.1", StringComparison.Ordinal)).SucceedsAsync();
+        await cluster.PasteAsync(node, "ONE=127.0.0.1:2379", SaveSnapshot).SucceedsAsync();
         await node.RunAsync("""
             etcdctl put known after
             cd /var/tmp
