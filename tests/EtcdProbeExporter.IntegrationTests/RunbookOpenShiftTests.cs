@@ -34,24 +34,26 @@ public sealed class RunbookOpenShiftTests
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.UnderTest);
         var node = cluster.Nodes[0];
 
-        // The proxy starts first, so that it has the lower process ID.
-        await node.StopEtcdAsync();
         await node.RunAsync($$"""
             mkdir -p /etc/kubernetes/{manifests,pki} {{Resources}}/{etcd-pod-7,etcd-certs/secrets/etcd-all-certs}
             echo '{"kind":"Pod","metadata":{"name":"etcd","namespace":"openshift-etcd"} }' >/etc/kubernetes/manifests/etcd-pod.yaml
             touch /etc/kubernetes/manifests/kube-apiserver-pod.yaml
-            etcd grpc-proxy start --endpoints 127.0.0.1:2379 --listen-addr 127.0.0.1:9977 </dev/null >/dev/null 2>&1 &
+            etcd grpc-proxy start --endpoints 127.0.0.1:2379 --listen-addr 127.0.0.1:9977 --advertise-client-url '' \
+              </dev/null >/dev/null 2>&1 &
             """);
+        await node.WaitUntilAsync("etcdctl --endpoints 127.0.0.1:9977 get health");
+
+        // After a restart of the member, the proxy has the lower process ID.
+        await node.RunAsync("systemctl stop etcd");
         await node.StartEtcdAsync();
         await cluster.WaitUntilServingAsync(node);
-        await node.WaitUntilAsync("[ $(pgrep -cx etcd) = 2 ]");
-        await node.RunAsync("etcdctl put known before; touch /run/node/no-unit");
+        await node.RunAsync("etcdctl put known before; touch /run/node/no-unit; test $(pgrep -cx etcd) = 2");
 
         await AssertProceduresStopAsync(cluster);
         var findProcess = ReadPage("EtcdProbeSlowWrites").Split('\n').Single(line => line.StartsWith("pid=", StringComparison.Ordinal));
         (await node.RunAsync($"{findProcess}; echo $pid")).Should().Be(await node.RunAsync("cat /run/etcd.pid"), "the proxy is no member");
 
-        await node.RunAsync($"{ReadRow("OpenShift", "| Stop |")[0]}; pkill -KILL -x etcd");
+        await node.RunAsync($"{ReadRow("OpenShift", "| Stop |")[0]}; kill -KILL $(pgrep -x etcd)");
         await node.WaitUntilAsync("! pgrep -x etcd");
         await AssertProceduresStopAsync(cluster);
 
