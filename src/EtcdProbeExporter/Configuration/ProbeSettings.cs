@@ -26,7 +26,7 @@ internal static class ProbeSettings
     public static readonly Setting KeyPrefix = Group.Add(
         "probe.key_prefix", new ValueParser<string>("prefix", raw => (raw.Text, null))
         {
-            ConstraintDescription = "must not overlap /registry",
+            ConstraintDescription = $"must not overlap {string.Join(", ", KeyPrefixValidator.ProtectedPrefixes)}",
             Constraint = KeyPrefixValidator.Validate,
         },
         "Prefix of every key that the exporter writes.",

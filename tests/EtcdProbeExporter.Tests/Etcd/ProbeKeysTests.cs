@@ -14,6 +14,10 @@ public sealed class ProbeKeysTests
     [InlineData("/registry/")]
     [InlineData("/registry/etcd-probe/")]
     [InlineData("/registry-of-mine/")]
+    [InlineData("/kubernetes.io")]
+    [InlineData("/kubernetes.io/etcd-probe/")]
+    [InlineData("/openshift")]
+    [InlineData("/openshift.io/")]
     [InlineData("/probe\0/")]
     public void Unsafe_key_prefix_is_rejected(string prefix)
     {
