@@ -8,16 +8,20 @@ etcd:
   # Selects which etcd to probe and how the exporter is deployed:
   #   kubeadm, k3s, rke2, talos  This Kubernetes cluster's own etcd. Runs a DaemonSet on the etcd nodes and mounts their CA certificate and
   #                              client key pair. The namespace must allow privileged pods.
+  #   talos-1.14                 The same for Talos 1.14 and later.
+  #   openshift                  OpenShift's or OKD's own etcd. Runs an unprivileged DaemonSet on the etcd nodes (see docs/openshift.md).
   #   kubeadm-sidecar            The exporter runs as a sidecar in kubeadm's etcd static pods (see docs/kubernetes.md).
   #   ""                         Any other etcd cluster. Runs a Deployment that probes etcd.endpoints.
   distribution: ""
   # etcd client URLs, such as https://10.90.4.97:2379.
   endpoints: []
   # Name of a Secret that contains ca.crt, tls.crt and tls.key. It is mounted at /tls. If empty, no client certificate is used.
+  # On OpenShift, it replaces credentialSync.
   existingSecret: ""
   # Value of the etcd_cluster label. Must be unique for each etcd cluster.
   name: prod
   # Probe settings, such as interval, timeout and write. See docs/configuration.md.
+  # On k3s, RKE2 and OpenShift, election_timeout defaults to that of the distribution, and the alert thresholds follow it.
   probe: {}
   # URL of the members' own metrics, such as http://{host}:2381/metrics, if the client port does not serve them.
   metricsUrl: ""
@@ -25,6 +29,12 @@ etcd:
   auth:
     username: ""
     existingSecret: ""
+
+# OpenShift only. A job copies the etcd client certificate and CA bundle from openshift-config, at installation and then on a schedule.
+credentialSync:
+  # An image with sh, base64, tr and kubectl. If empty, the cluster's own CLI image is used.
+  image: ""
+  schedule: "*/5 * * * *"
 
 kubePrometheusStack:
   # Helm release name of kube-prometheus-stack (helm list -A). Sets the "release" label, without which the stack's Prometheus ignores the
@@ -40,7 +50,7 @@ journal:
   enabled: false
   # Such as 64MiB. If empty, the exporter's default applies.
   maxSize: ""
-  # DaemonSet only: the directory on each node.
+  # DaemonSet only: the directory on each node. On OpenShift, the journal is in an emptyDir volume and lasts as long as the pod.
   hostPath: /var/lib/etcd-probe-exporter
   # Deployment only: a PersistentVolumeClaim. If empty, the chart creates one, and deletes it on uninstall.
   existingClaim: ""
@@ -132,7 +142,7 @@ extraManifests: []
 podAnnotations: {}
 podLabels: {}
 # If set, each of these six values replaces the chart's default for the selected etcd.distribution. A DaemonSet keeps running as the owner
-# of the client key unless you choose another user.
+# of the client key, and with the distribution's SELinux type, unless you choose another user or set seLinuxOptions.
 podSecurityContext: {}
 securityContext: {}
 nodeSelector: {}
@@ -171,12 +181,12 @@ ingress:
   annotations: {}
   labels: {}
 
-# Deployment only. Allows ingress to the exporter's port.
+# Deployment and OpenShift only. Allows ingress to the exporter's port.
 networkPolicy:
   enabled: false
   # Allowed sources. If empty, all are allowed.
   from: []
-  # Egress rules. If empty, this policy does not restrict egress. The exporter needs DNS and ports 2379, 2380 and 2381.
+  # Egress rules. If empty, this policy does not restrict egress. The exporter needs DNS and ports 2379, 2380 and the metrics port.
   egress: []
 
 # Prometheus Operator ServiceMonitor for the exporter's metrics. Here and below, an empty namespace means the exporter's.
@@ -192,12 +202,15 @@ serviceMonitor:
   relabelings: []
   metricRelabelings: []
   # Keeps the classic buckets, which two alerts need, when Prometheus ingests native histograms. Set to false for older Prometheus Operator
-  # versions that do not support this field.
+  # versions that do not support this field. It has no effect on OpenShift.
   scrapeClassicHistograms: true
 
 # Prometheus Operator ScrapeConfig for etcd's own metrics, proxied through the exporter.
 scrapeConfig:
   enabled: true
+  # ScrapeConfig, or ServiceMonitor to add endpoints to the ServiceMonitor instead. The namespace, labels and annotations below then have no
+  # effect. If empty, ServiceMonitor is used on OpenShift and on clusters that lack the ScrapeConfig CRD.
+  kind: ""
   namespace: ""
   interval: 15s
   scrapeTimeout: ""

@@ -15,12 +15,16 @@ patches:
       - op: replace
         path: /spec/template/spec/nodeSelector
         value: { node-role.kubernetes.io/etcd: "true" }
+      # With SELinux enabled, the default type cannot read the certificates.
+      - { op: add, path: /spec/template/spec/securityContext/seLinuxOptions, value: { type: spc_t } }
       - { op: replace, path: /spec/template/spec/volumes/1/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt }
       - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/1/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt }
       - { op: replace, path: /spec/template/spec/volumes/2/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/client.crt }
       - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/2/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/client.crt }
       - { op: replace, path: /spec/template/spec/volumes/3/hostPath/path, value: /var/lib/rancher/k3s/server/tls/etcd/client.key }
       - { op: replace, path: /spec/template/spec/containers/0/volumeMounts/3/mountPath, value: /var/lib/rancher/k3s/server/tls/etcd/client.key }
+  - target: { kind: PrometheusRule, name: etcd-probe-exporter }
+    path: election-timeout.yaml
   - target: { kind: ScrapeConfig, name: etcd }
     patch: |-
       # A member's name is its Node's name and a random suffix (k3s, pkg/etcd/etcd.go: setName).

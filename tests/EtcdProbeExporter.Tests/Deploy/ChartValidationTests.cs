@@ -13,6 +13,7 @@ public sealed class ChartValidationTests
     {
         "intervall: 2s", "interval: 2", "interval: 2 s", "interval: 50ms", "interval: 200ms", "timeout: 0s", "timeout: 1m", "write: yes",
         "watch: maybe", "value_size: 53", "value_size: 64.5", "hash_check_interval: 30s", "key_prefix: /registry/a", "key_prefix: /",
+        "key_prefix: /kubernetes.io/a", "key_prefix: /openshift.io", "election_timeout: 1m",
     }.Should().AllSatisfy(probe =>
     {
         TestConfigurationLoader.Load(yaml: $"clusters: [{{ endpoints: a:1, probe: {{ {probe} }} }}]").IsValid.Should().BeFalse(probe);

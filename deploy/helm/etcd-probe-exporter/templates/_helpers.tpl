@@ -17,14 +17,19 @@ A template that answers a question returns "true" or nothing.
 {{- if and (include "exporter.hasPods" .) (gt (int .Values.shards) 1) }}true{{ end }}
 {{- end }}
 
+{{- /* The name of the resources in at most 46 characters, for the kinds whose names Kubernetes extends. */}}
+{{- define "exporter.shortName" -}}
+{{- $name := include "exporter.fullname" . }}
+{{- if gt (len $name) 46 }}{{ $name = printf "%s-%s" (trunc 37 $name | trimSuffix "-") (sha256sum $name | trunc 8) }}{{ end }}
+{{- $name }}
+{{- end }}
+
 {{- /*
 The name of the StatefulSet and of its headless Service. It has at most 52 characters, because each pod gets a controller-revision-hash label
 that appends up to 11 more, and a label value is limited to 63.
 */}}
 {{- define "exporter.shardsName" -}}
-{{- $name := include "exporter.fullname" . }}
-{{- if gt (len $name) 46 }}{{ $name = printf "%s-%s" (trunc 37 $name | trimSuffix "-") (sha256sum $name | trunc 8) }}{{ end }}
-{{- $name }}-shard
+{{- include "exporter.shortName" . }}-shard
 {{- end }}
 
 {{- define "exporter.name" -}}
@@ -119,6 +124,15 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- if not (include "exporter.image" . | contains "/") }}true{{ end }}
 {{- end }}
 
+{{- define "exporter.imagePullSecrets" -}}
+{{- with default (.Values.global).imagePullSecrets .Values.imagePullSecrets -}}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ if kindIs "map" . }}{{ quote .name }}{{ else }}{{ quote . }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{- define "exporter.servicePort" -}}
 {{- default 10379 .Values.service.port | int }}
 {{- end }}
@@ -143,6 +157,23 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- with $tls }}{{ $_ := set $result "tlsConfig" . }}{{ end }}
 {{- with ($web.scrape).basicAuth }}{{ $_ := set $result "basicAuth" . }}{{ end }}
 {{- with $result }}{{ toYaml . }}{{ end }}
+{{- end }}
+
+{{- /* The fields that all ServiceMonitor endpoints have. Takes the root context and the values of serviceMonitor or scrapeConfig. */}}
+{{- define "exporter.endpointSettings" -}}
+{{- $root := first . }}
+{{- $values := last . -}}
+interval: {{ $values.interval }}
+{{- with $values.scrapeTimeout }}
+scrapeTimeout: {{ . }}
+{{- end }}
+{{- if eq (include "exporter.scheme" $root) "https" }}
+scheme: https
+{{- end }}
+{{- with include "exporter.scrapeCredentials" $root }}{{ nindent 0 . }}{{ end }}
+{{- with $values.metricRelabelings }}
+metricRelabelings: {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- end }}
 
 {{- /* Takes the root context and a liveness or readiness probe. */}}

@@ -34,6 +34,14 @@ settings and rule templates, and a test compares the result with the output of t
   {{- /* The chart's own choices, which explicit settings override. */}}
   {{- $overrides := deepCopy (get $catalog.profiles $profile) }}
   {{- $_ := set $overrides "EtcdProbeWatchdog.enabled" (include "exporter.hasWatchdog" .) }}
+  {{- with (include "exporter.distribution" . | fromJson).electionTimeout }}
+    {{- /* The rules follow the exporter's probe.election_timeout, unless the profile assumes a longer one. */}}
+    {{- $cluster := (include "exporter.config" $ | fromYaml).clusters | default list | first | default dict }}
+    {{- $timeout := default . ($cluster.probe).election_timeout | toString }}
+    {{- include "exporter.checkNumber" (list "probe.election_timeout" $catalog.rules.election_timeout $timeout) }}
+    {{- $assumed := include "exporter.parse" (list "duration" (default "0s" $overrides.election_timeout)) | float64 }}
+    {{- if gt (include "exporter.parse" (list "duration" $timeout) | float64) $assumed }}{{ $_ := set $overrides "election_timeout" $timeout }}{{ end }}
+  {{- end }}
   {{- range $alert, $disabled := .Values.prometheusRule.disabled }}
     {{- $keys := list }}
     {{- range $key, $setting := $catalog.rules }}

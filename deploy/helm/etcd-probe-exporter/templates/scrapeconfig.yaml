@@ -1,4 +1,4 @@
-{{- if and (include "exporter.enabled" .) .Values.scrapeConfig.enabled }}
+{{- if and (include "exporter.enabled" .) (eq (include "exporter.membersKind" .) "ScrapeConfig") }}
 {{- $values := .Values.scrapeConfig }}
 {{- $credentials := include "exporter.scrapeCredentials" . }}
 {{- $domain := printf "%s.svc" (include "exporter.namespace" .) }}
@@ -25,9 +25,10 @@ spec:
     {{- end }}
   relabelings:
     - { action: replace, targetLabel: job, replacement: kv-members }
-    {{- if has .Values.etcd.distribution (list "k3s" "rke2") }}
-    # A member's name is its Node's name and a random suffix (k3s, pkg/etcd/etcd.go: setName).
-    - { action: replace, sourceLabels: [etcd_member], regex: "(.+)-[0-9a-f]{8}", targetLabel: node }
+    {{- $suffix := (include "exporter.distribution" . | fromJson).memberSuffix }}
+    {{- if $suffix }}
+    # A member's name is its Node's name and a random suffix.
+    - { action: replace, sourceLabels: [etcd_member], regex: {{ print "(.+)" $suffix | quote }}, targetLabel: node }
     {{- else if .Values.etcd.distribution }}
     # A member is named after its Node.
     - { action: replace, sourceLabels: [etcd_member], targetLabel: node }

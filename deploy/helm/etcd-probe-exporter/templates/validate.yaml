@@ -4,7 +4,8 @@
 {{- $config := default dict .Values.config }}
 {{- $journal := default dict .Values.journal }}
 {{- $web := default dict .Values.web }}
-{{- $onNodes := include "exporter.node" . }}
+{{- $onNodes := include "exporter.isDaemonSet" . }}
+{{- $hostFiles := (include "exporter.distribution" . | fromJson).hostFiles }}
 
 {{- /* Values that would be ignored. */}}
 {{- $names := list "prod" }}
@@ -13,6 +14,8 @@
   "etcd.metricsUrl" $etcd.metricsUrl "etcd.auth.username" ($etcd.auth).username "backups.patterns" (.Values.backups).patterns }}
 {{- $ignored := dict }}
 {{- if not (include "exporter.hasPods" .) }}
+  {{- /* A ServiceMonitor endpoint for the members must name the sidecar's cluster. */}}
+  {{- if eq (include "exporter.membersKind" .) "ServiceMonitor" }}{{ $_ := unset $cluster "etcd.name" }}{{ end }}
   {{- $_ := set $ignored "with etcd.distribution=kubeadm-sidecar. Configure the sidecar on the nodes" (merge dict $cluster (dict
     "config" $config "etcd.existingSecret" $etcd.existingSecret "journal.enabled" $journal.enabled "backups.volume" (.Values.backups).volume
     "disk.volume" (.Values.disk).volume "web.tlsSecret" $web.tlsSecret "web.config" $web.config)) }}
@@ -21,11 +24,19 @@
 {{- end }}
 {{- if $onNodes }}
   {{- $_ := set $ignored (printf "with etcd.distribution=%s, which runs a DaemonSet on the etcd nodes" $etcd.distribution) (dict
-    "etcd.endpoints" $etcd.endpoints "etcd.existingSecret" $etcd.existingSecret "journal.existingClaim" $journal.existingClaim
-    "networkPolicy.enabled" (.Values.networkPolicy).enabled "podDisruptionBudget" .Values.podDisruptionBudget) }}
+    "etcd.endpoints" $etcd.endpoints "etcd.existingSecret" (and $hostFiles $etcd.existingSecret) "journal.existingClaim" $journal.existingClaim
+    "networkPolicy.enabled" (and $hostFiles (.Values.networkPolicy).enabled) "podDisruptionBudget" .Values.podDisruptionBudget) }}
 {{- end }}
 {{- range $reason, $values := $ignored }}
   {{- range $name, $value := $values }}{{ if $value }}{{ fail (printf "%s has no effect %s" $name $reason) }}{{ end }}{{ end }}
+{{- end }}
+
+{{- if include "exporter.usesUserWorkloadMonitoring" . }}
+  {{- range $name, $values := pick .Values.AsMap "serviceMonitor" "prometheusRule" }}
+    {{- if and $values.namespace (ne $values.namespace (include "exporter.namespace" $)) }}
+      {{- fail (printf "%s.namespace must be the exporter's namespace, because user-workload monitoring confines each object to its own" $name) }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 
 {{- if gt (int .Values.shards) 1 }}
@@ -86,7 +97,7 @@
 {{- $file := include "exporter.config" . | fromYaml }}
 {{- $hasEndpoints := or $onNodes (has "endpoints" $overridden) (has "discovery_srv" $overridden) }}
 {{- if and (not $onNodes) (not (or $config $etcd.endpoints)) }}
-  {{- fail "no etcd endpoints are configured. Set etcd.endpoints to the client URLs, such as {https://10.90.4.97:2379}, or set etcd.distribution to kubeadm, k3s, rke2 or talos" }}
+  {{- fail "no etcd endpoints are configured. Set etcd.endpoints to the client URLs, such as {https://10.90.4.97:2379}, or set etcd.distribution to kubeadm, k3s, rke2, talos or openshift" }}
 {{- else if not (or $file.clusters $hasEndpoints) }}
   {{- fail "config replaces the whole configuration file, so it must contain clusters" }}
 {{- else if and $onNodes (gt (len (default list $file.clusters)) 1) }}
@@ -120,9 +131,11 @@
     {{- end }}
   {{- end }}
 
-  {{- with get $values "probe.key_prefix" }}
-    {{- if or (hasPrefix "/registry" .) (hasPrefix . "/registry") }}
-      {{- fail (printf "%sprobe.key_prefix must not overlap /registry, where Kubernetes stores its objects" $prefix) }}
+  {{- with $keyPrefix := get $values "probe.key_prefix" }}
+    {{- range list "/registry" "/kubernetes.io/" "/openshift.io/" }}
+      {{- if or (hasPrefix . $keyPrefix) (hasPrefix $keyPrefix .) }}
+        {{- fail (printf "%sprobe.key_prefix must not overlap %s, where Kubernetes stores its objects" $prefix .) }}
+      {{- end }}
     {{- end }}
   {{- end }}
 

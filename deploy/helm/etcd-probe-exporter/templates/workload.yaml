@@ -1,5 +1,7 @@
 {{- if include "exporter.hasPods" . }}
-{{- $node := include "exporter.node" . | fromYaml }}
+{{- $distribution := include "exporter.distribution" . | fromJson }}
+{{- $onNodes := include "exporter.isDaemonSet" . }}
+{{- $hostFiles := $distribution.hostFiles }}
 {{- $name := include "exporter.fullname" . }}
 {{- $sharded := include "exporter.isSharded" . }}
 {{- $journal := default dict .Values.journal }}
@@ -7,28 +9,37 @@
 
 {{- /* Each item has a name, a mountPath, a volume source and optionally "writable". */}}
 {{- $volumes := list (dict "name" "config" "mountPath" "/config" "source" (dict "configMap" (dict "name" $name))) }}
-{{- if $node }}
+{{- if $hostFiles }}
   {{- /* Single files, because the directory also contains the CA's private key. The node's paths make runbook commands work on the node. */}}
-  {{- range $role, $file := $node.files }}
-    {{- $path := print $node.directory "/" $file }}
-    {{- $volumes = append $volumes (dict "name" (print "etcd-" $role) "mountPath" $path "source" (dict "hostPath" (dict "path" $path "type" $node.fileType))) }}
+  {{- range $role, $file := $hostFiles.names }}
+    {{- $path := print $hostFiles.directory "/" $file }}
+    {{- $volumes = append $volumes (dict "name" (print "etcd-" $role) "mountPath" $path "source" (dict "hostPath" (dict "path" $path "type" $hostFiles.type))) }}
   {{- end }}
   {{- range $index, $file := include "exporter.pkiFiles" . | splitList " " | compact }}
-    {{- $source := dict "hostPath" (dict "path" (print $node.directory "/" $file) "type" $node.fileType) }}
+    {{- $source := dict "hostPath" (dict "path" (print $hostFiles.directory "/" $file) "type" $hostFiles.type) }}
     {{- $volumes = append $volumes (dict "name" (print "pki-" $index) "mountPath" (print "/pki/" $file) "source" $source) }}
   {{- end }}
 {{- end }}
-{{- $secrets := dict "tls" .Values.etcd.existingSecret "auth" (.Values.etcd.auth).existingSecret "web-tls" $web.tlsSecret }}
+{{- $secrets := dict "tls" (include "exporter.tlsSecret" .) "auth" (.Values.etcd.auth).existingSecret "web-tls" $web.tlsSecret }}
 {{- if include "exporter.webConfig" . }}{{ $_ := set $secrets "web-config" (print $name "-web-config") }}{{ end }}
 {{- range $volume, $secret := $secrets }}
   {{- with $secret }}
-    {{- $volumes = append $volumes (dict "name" $volume "mountPath" (print "/" $volume) "source" (dict "secret" (dict "secretName" .))) }}
+    {{- $source := dict "secretName" . }}
+    {{- if and (eq $volume "tls") (include "exporter.syncsCredentials" $) }}
+      {{- /* The kubelet starts the pod only once the listed keys exist, so the exporter does not crash before the first copy. */}}
+      {{- $_ := set $source "items" list }}
+      {{- range list "ca.crt" "tls.crt" "tls.key" }}{{ $_ := set $source "items" (append $source.items (dict "key" . "path" .)) }}{{ end }}
+    {{- end }}
+    {{- $volumes = append $volumes (dict "name" $volume "mountPath" (print "/" $volume) "source" (dict "secret" $source)) }}
   {{- end }}
 {{- end }}
 {{- if $journal.enabled }}
   {{- $source := dict "persistentVolumeClaim" (dict "claimName" (default (print $name "-journal") $journal.existingClaim)) }}
-  {{- if $node }}
+  {{- if $hostFiles }}
     {{- $source = dict "hostPath" (dict "path" (default "/var/lib/etcd-probe-exporter" $journal.hostPath) "type" "DirectoryOrCreate") }}
+  {{- else if $onNodes }}
+    {{- /* These pods have no access to the host, and the pods of a DaemonSet cannot each have a claim. */}}
+    {{- $source = dict "emptyDir" dict }}
   {{- else if $sharded }}
     {{- /* The StatefulSet adds the volume from its claim template. */}}
     {{- $source = dict }}
@@ -47,26 +58,31 @@
 {{- $writes := or $journal.enabled (.Values.disk).volume }}
 {{- if not $podContext }}
   {{- $podContext = dict "seccompProfile" (dict "type" "RuntimeDefault") }}
-  {{- if not $node }}{{ $_ := set $podContext "runAsNonRoot" true }}{{ end }}
+  {{- if not $hostFiles }}{{ $_ := set $podContext "runAsNonRoot" true }}{{ end }}
 {{- end }}
 {{- if not $context }}
   {{- $context = dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
 {{- end }}
-{{- if and $node (not $setsUser) }}
+{{- if and $distribution.seLinuxType (not (hasKey $podContext "seLinuxOptions")) (not (hasKey $context "seLinuxOptions")) }}
+  {{- /* A confined type cannot use the host directories for the journal, the disk probe or backups. */}}
+  {{- $needsHost := or $journal.enabled ((.Values.disk).volume).hostPath ((.Values.backups).volume).hostPath }}
+  {{- $_ := set $podContext "seLinuxOptions" (dict "type" (ternary $distribution.seLinuxType "spc_t" (empty $needsHost))) }}
+{{- end }}
+{{- if and $hostFiles (not $setsUser) }}
   {{- /* Only the owner can read the private key. */}}
-  {{- $_ := set $context "runAsUser" (int $node.user) }}
-  {{- if and $writes $node.user }}
+  {{- $_ := set $context "runAsUser" (int $hostFiles.user) }}
+  {{- if and $writes $hostFiles.user }}
     {{- /* Only root can write to a host directory that the kubelet creates, and root needs this capability to read another user's key. */}}
     {{- $_ := set $context "runAsUser" 0 }}
     {{- $_ := set $context "capabilities" (merge dict (default dict $context.capabilities) (dict "add" (list "DAC_READ_SEARCH"))) }}
   {{- end }}
 {{- end }}
-{{- if and $writes (not $node) (not (hasKey $podContext "fsGroup")) (not (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
+{{- if and $writes (not $onNodes) (not (hasKey $podContext "fsGroup")) (not (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
   {{- /* Makes the volumes writable for the image's user. OpenShift assigns a group itself. */}}
   {{- $_ := set $podContext "fsGroup" 1654 }}
 {{- end }}
 apiVersion: apps/v1
-kind: {{ if $node }}DaemonSet{{ else if $sharded }}StatefulSet{{ else }}Deployment{{ end }}
+kind: {{ if $onNodes }}DaemonSet{{ else if $sharded }}StatefulSet{{ else }}Deployment{{ end }}
 {{- $workloadName := ternary $name (include "exporter.shardsName" .) (empty $sharded) }}
 metadata: {{- include "exporter.metadata" (dict "root" . "name" $workloadName "annotations" .Values.annotations) | nindent 2 }}
 spec:
@@ -85,15 +101,15 @@ spec:
         resources:
           requests: { storage: {{ default "1Gi" $journal.size | quote }} }
   {{- end }}
-  {{- else if not $node }}
+  {{- else if not $onNodes }}
   replicas: {{ .Values.replicas }}
   {{- end }}
   {{- if not (kindIs "invalid" .Values.revisionHistoryLimit) }}
   revisionHistoryLimit: {{ .Values.revisionHistoryLimit }}
   {{- end }}
   {{- if .Values.updateStrategy }}
-  {{ if or $node $sharded }}updateStrategy{{ else }}strategy{{ end }}: {{- toYaml .Values.updateStrategy | nindent 4 }}
-  {{- else if and $journal.enabled (not $node) (not $sharded) }}
+  {{ if or $onNodes $sharded }}updateStrategy{{ else }}strategy{{ end }}: {{- toYaml .Values.updateStrategy | nindent 4 }}
+  {{- else if and $journal.enabled (not $onNodes) (not $sharded) }}
   # The old pod must release the volume first. Server-side apply cannot change an existing Deployment to Recreate.
   strategy:
     rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
@@ -111,24 +127,19 @@ spec:
       {{- if or (.Values.serviceAccount).create (.Values.serviceAccount).name }}
       serviceAccountName: {{ default $name .Values.serviceAccount.name | quote }}
       {{- end }}
-      {{- with default (.Values.global).imagePullSecrets .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ if kindIs "map" . }}{{ quote .name }}{{ else }}{{ quote . }}{{ end }}
-        {{- end }}
-      {{- end }}
-      {{- if $node }}
+      {{- with include "exporter.imagePullSecrets" . }}{{ nindent 6 . }}{{ end }}
+      {{- if $hostFiles }}
       hostNetwork: true # etcd listens on the node's address
       dnsPolicy: ClusterFirstWithHostNet
       {{- end }}
       securityContext: {{- toYaml $podContext | nindent 8 }}
-      {{- with default $node.selector .Values.nodeSelector }}
+      {{- with default $distribution.selector .Values.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
       tolerations:
         {{- if .Values.tolerations }}
         {{- toYaml .Values.tolerations | nindent 8 }}
-        {{- else if $node }}
+        {{- else if $onNodes }}
         - { operator: Exists }
         {{- else }}
         # Reschedule 30 seconds after a node failure instead of the default 5 minutes.
@@ -140,7 +151,7 @@ spec:
       {{ $field }}: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- end }}
-      {{- with default (ternary "" "system-node-critical" (empty $node)) .Values.priorityClassName }}
+      {{- with default (ternary "" "system-node-critical" (empty $onNodes)) .Values.priorityClassName }}
       priorityClassName: {{ quote . }}
       {{- end }}
       containers:
@@ -154,7 +165,7 @@ spec:
           args:
             - --config.file
             - /config/clusters.yml
-            {{- if $node }}
+            {{- if $onNodes }}
             - --endpoints=https://[$(HOST_IP)]:2379 # the brackets allow an IPv6 address
             {{- end }}
             {{- if $sharded }}
@@ -165,9 +176,9 @@ spec:
             - --web.config.file=/web-config/web.yml
             {{- end }}
             {{- with .Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- if or $node $sharded .Values.extraEnv }}
+          {{- if or $onNodes $sharded .Values.extraEnv }}
           env:
-            {{- if $node }}
+            {{- if $onNodes }}
             - name: HOST_IP
               valueFrom: { fieldRef: { fieldPath: status.hostIP } }
             {{- else if $sharded }}

@@ -1,0 +1,65 @@
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Tests.Configuration;
+
+namespace EtcdProbeExporter.Tests.Deploy;
+
+/// <summary>Checks the defaults that depend on etcd.distribution, and that explicit values take precedence over them.</summary>
+public sealed class ChartDistributionTests
+{
+    private const string Rke2 = "etcd: { distribution: rke2 }\n";
+
+    [HelmFact]
+    public void SELinux_type_can_read_the_credentials_unless_the_values_choose_one() => new (string Values, string Type)[]
+    {
+        (Rke2, "rke2_service_t"), ("etcd: { distribution: k3s }", "spc_t"), ("etcd: { distribution: kubeadm }", ""),
+        (Rke2 + "journal: { enabled: true }", "spc_t"), (Rke2 + "podSecurityContext: { runAsGroup: 7 }", "rke2_service_t"),
+        (Rke2 + "podSecurityContext: { seLinuxOptions: { type: site_t } }", "site_t"),
+        (Rke2 + "securityContext: { seLinuxOptions: { type: site_t } }", ""),
+    }.Should().AllSatisfy(test =>
+        $"{Render(test.Values).Get("DaemonSet")["spec"]!["template"]!["spec"]!["securityContext"]!["seLinuxOptions"]?["type"]}".Should()
+            .Be(test.Type, test.Values));
+
+    /// <summary>The critical fsync threshold is half the election timeout.</summary>
+    [HelmFact]
+    public void Election_timeout_applies_to_the_exporter_and_the_rules() => new (string Values, double Seconds, string Threshold)[]
+    {
+        (Rke2, 5, "2.5"), ("etcd: { distribution: k3s, probe: { election_timeout: 2s } }", 2, "1"),
+        (Rke2 + "prometheusRule: { settings: { election_timeout: 1s } }", 5, "0.5"),
+        (Rke2 + "prometheusRule: { settings: { profile: slow-disk } }", 5, "2.5"),
+        (Rke2 + "config: { clusters: [{ endpoints: a:1, probe: { election_timeout: 4s } }] }", 4, "2"),
+        ("etcd: { distribution: openshift, probe: { election_timeout: 2500ms } }", 2.5, "1.25"),
+        ("etcd: { distribution: openshift }\nprometheusRule: { settings: { profile: slow-disk } }", 1, "1.25"),
+    }.Should().AllSatisfy(test =>
+    {
+        var objects = Render(test.Values);
+        var page = objects.GetAlerts().Single(rule => $"{rule["alert"]} {rule["labels"]!["severity"]}" == "EtcdWalFsyncSlow critical");
+
+        LoadCluster(objects).Probe.ElectionTimeout.TotalSeconds.Should().Be(test.Seconds, test.Values);
+        $"{page["expr"]}".Split('\n')[0].Should().EndWith($">= {test.Threshold}", test.Values);
+    });
+
+    [HelmFact]
+    public void Talos_1_14_serves_metrics_on_a_separate_port() =>
+        new[] { "distribution: talos", "distribution: talos-1.14", "distribution: talos-1.14, metricsUrl: 'http://{host}:2381'" }
+            .Select(values => LoadCluster(Render($"etcd: {{ {values} }}")).MetricsUrl).Should()
+            .Equal(null, "https://{host}:2383/metrics", "http://{host}:2381");
+
+    [HelmFact]
+    public void Notes_say_how_to_make_the_metrics_of_etcd_available() => new (string Distribution, string Text)[]
+    {
+        ("k3s", "\"etcd-expose-metrics: true\" in /etc/rancher/k3s/"), ("rke2", "\"etcd-expose-metrics: true\" in /etc/rancher/rke2/"),
+        ("talos", "etcd.distribution=talos-1.14"), ("openshift", "enableUserWorkload"),
+    }.Should().AllSatisfy(test =>
+        Helm.Run("install", "x", Helm.ChartDirectory, "--dry-run=client", $"--set=etcd.distribution={test.Distribution}")
+            .Output.Split("\nNOTES:\n")[^1].Should().Contain(test.Text));
+
+    private static IReadOnlyList<JsonNode> Render(string values) => Helm.TemplateValues(values, "--set=dashboards.enabled=false");
+
+    private static ClusterConfiguration LoadCluster(IReadOnlyList<JsonNode> objects)
+    {
+        var file = Yaml.ParseDocuments($"{objects.Get("ConfigMap")["data"]!["clusters.yml"]}").Single();
+        file["clusters"]![0]!.AsObject().Remove("tls");
+        return TestConfigurationLoader.Load(new Flags { { "--endpoints", "a:1" } }, file.ToJsonString()).SingleCluster();
+    }
+}
