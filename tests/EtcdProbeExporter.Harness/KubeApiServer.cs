@@ -77,7 +77,7 @@ internal sealed class KubeApiServer : IAsyncDisposable
         _controllerManager = RunningProcess.Start(KubernetesTools.ControllerManager,
         [
             $"--kubeconfig={Kubeconfig}", "--secure-port=0", "--leader-elect=false",
-            "--controllers=daemonset,deployment,replicaset,statefulset,serviceaccount,garbagecollector,namespace",
+            "--controllers=daemonset,deployment,replicaset,statefulset,job,serviceaccount,garbagecollector,namespace",
         ]);
         await WaitForAsync("/api/v1/namespaces/default/serviceaccounts/default");
     }

@@ -95,7 +95,7 @@ internal sealed class OperatorConfiguration(RenderedChart chart, int speedup)
             .Append($"namespace=\"{RenderedChart.Namespace}\"").Select(matcher => JsonValue.Create(matcher)),
     ]);
 
-    private static string ToRelabelConfigs(JsonNode relabelings) => new JsonArray(
+    public static string ToRelabelConfigs(JsonNode relabelings) => new JsonArray(
     [
         .. relabelings.AsArray().Select(relabeling => new JsonObject(relabeling!.AsObject().Select(
             field => KeyValuePair.Create(JsonNamingPolicy.SnakeCaseLower.ConvertName(field.Key), field.Value?.DeepClone())))),

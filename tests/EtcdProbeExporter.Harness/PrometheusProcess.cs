@@ -36,7 +36,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
     public static Task<PrometheusProcess> StartAsync(string configuration, params string[] arguments) =>
         StartAsync(configuration, "prometheus", arguments);
 
-    private static async Task<PrometheusProcess> StartAsync(string configuration, string binary, IReadOnlyList<string> arguments)
+    public static async Task<PrometheusProcess> StartAsync(string configuration, string binary, IReadOnlyList<string> arguments)
     {
         var directory = Directory.CreateTempSubdirectory("etcd-probe-prometheus-").FullName;
         var file = Path.Combine(directory, "prometheus.yml");

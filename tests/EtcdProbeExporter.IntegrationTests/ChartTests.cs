@@ -14,44 +14,46 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
 
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
+    private KubeApiServer Api => cluster.Server;
+
     /// <summary>With --reuse-values, Helm renders the new templates with the old chart's defaults.</summary>
     [ReleasedChartFact]
     public async Task DaemonSet_upgrades_from_the_released_chart_rolls_back_and_uninstalls()
     {
         const string Release = "etcd-monitoring-for-the-production-cluster"; // The released chart cuts this name at 40 characters.
-        await cluster.CreateNamespaceAsync("nodes", "privileged");
+        await Api.CreateNamespaceAsync("nodes", "privileged");
         await InstallReleasedChartAsync(Release, "nodes", "--set=etcd.distribution=kubeadm,etcd.probe.interval=10s");
-        await cluster.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
+        await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
         var before = await GetIdentitiesAsync("nodes");
 
         await HelmAsync("nodes", "upgrade", Release, Chart, "--reuse-values");
 
-        await cluster.WaitForPodAsync("nodes", "\"mountPath\":\"/etc/kubernetes/pki/etcd/healthcheck-client.key\"");
+        await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/etc/kubernetes/pki/etcd/healthcheck-client.key\"");
         (await GetIdentitiesAsync("nodes")).Should().Contain(before, "no object may be renamed or recreated").And
             .ContainSingle(identity => identity.StartsWith("alertmanagerconfigs/", StringComparison.Ordinal));
 
         await HelmAsync("nodes", "rollback", Release);
 
-        await cluster.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
+        await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
         (await GetIdentitiesAsync("nodes")).Should().BeEquivalentTo(before);
 
         await HelmAsync("nodes", "install", Release + "-2", Chart, "--set=etcd.distribution=talos", NoMonitoring);
-        await cluster.WaitForPodAsync("nodes", "/system/secrets/etcd/admin.key");
+        await Api.WaitForPodAsync("nodes", "/system/secrets/etcd/admin.key");
         await UninstallAsync("nodes", Release, Release + "-2");
     }
 
     [ReleasedChartFact]
     public async Task Deployment_upgrades_from_the_released_chart_to_all_optional_values_at_the_restricted_level()
     {
-        await cluster.CreateNamespaceAsync("restricted", "restricted");
+        await Api.CreateNamespaceAsync("restricted", "restricted");
         await InstallReleasedChartAsync("probe", "restricted", "--set=etcd.endpoints=https://10.90.4.97:2379", NoMonitoring);
-        await cluster.WaitForPodAsync("restricted", "etcd-probe-exporter");
+        await Api.WaitForPodAsync("restricted", "etcd-probe-exporter");
 
         await HelmAsync(
             "restricted", "upgrade", "probe", Chart,
             "--values=" + Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/all-values.yaml"));
 
-        await cluster.WaitForPodAsync("restricted", "probe-etcd-probe-exporter-journal");
+        await Api.WaitForPodAsync("restricted", "probe-etcd-probe-exporter-journal");
         await HelmAsync("restricted", "rollback", "probe");
         await UninstallAsync("restricted", "probe");
     }
@@ -60,7 +62,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public async Task Upgrade_keeps_an_installed_watchdog_unless_a_value_disables_it()
     {
         const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
-        await cluster.CreateNamespaceAsync("watchdog", "restricted");
+        await Api.CreateNamespaceAsync("watchdog", "restricted");
         await InstallReleasedChartAsync("probe", "watchdog", Endpoints);
 
         (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints)).Should().BeTrue("the values are unchanged");
@@ -74,7 +76,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public async Task Upgrade_adds_a_watchdog_only_if_a_value_enables_it()
     {
         const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
-        await cluster.CreateNamespaceAsync("no-watchdog", "restricted");
+        await Api.CreateNamespaceAsync("no-watchdog", "restricted");
         await InstallChartAsync("766ca31f:deploy/helm/etcd-probe-exporter", "probe", "no-watchdog", Endpoints);
 
         (await UpgradeHasWatchdogAsync("no-watchdog")).Should().BeFalse();
@@ -85,12 +87,12 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public async Task Release_names_that_are_not_valid_Service_names_can_be_installed()
     {
         string[] releases = ["1st", "etcd.prod", "123"];
-        await cluster.CreateNamespaceAsync("names", "restricted");
+        await Api.CreateNamespaceAsync("names", "restricted");
 
         await Task.WhenAll(releases.Select(
             release => HelmAsync("names", "install", release, Chart, Registry, NoMonitoring, "--set=etcd.endpoints=a:2379")));
 
-        await cluster.WaitForAsync("/api/v1/namespaces/names/pods", pods => pods.Count == releases.Length, "every release has a pod");
+        await Api.WaitForAsync("/api/v1/namespaces/names/pods", pods => pods.Count == releases.Length, "every release has a pod");
     }
 
     /// <summary>The release has the longest name that Helm allows. Helm 4 uses server-side apply.</summary>
@@ -98,24 +100,24 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public async Task Deployment_upgrades_to_shards_with_one_pod_and_journal_each_and_scales_up()
     {
         var release = new string('a', 53);
-        await cluster.CreateNamespaceAsync("shards", "restricted");
+        await Api.CreateNamespaceAsync("shards", "restricted");
         await HelmAsync(
             "shards", "install", release, Chart, Registry, NoMonitoring, "--server-side=true", "--set=journal.enabled=true",
             """--set-json=config={"clusters":[{"name":"a","endpoints":"a:2379"},{"name":"b","endpoints":"b:2379"}]}""");
-        await cluster.WaitForPodAsync("shards", "etcd-probe-exporter");
+        await Api.WaitForPodAsync("shards", "etcd-probe-exporter");
 
         foreach (var shards in new[] { 3, 4 })
         {
             await HelmAsync("shards", "upgrade", release, Chart, "--reuse-values", "--server-side=true", $"--set=shards={shards}");
 
             // No pod ever becomes ready here, so all of them appear only with the Parallel policy.
-            var pods = await cluster.WaitForAsync(
+            var pods = await Api.WaitForAsync(
                 "/api/v1/namespaces/shards/pods",
                 pods => pods.Count == shards && pods.TrueForAll(pod => pod["spec"]!["subdomain"] is not null),
                 $"{shards} shards are the only pods");
             pods[^1]["spec"]!.ToJsonString().Should().Contain($"--total-shards={shards}").And
                 .Contain($"\"claimName\":\"journal-{pods[^1]["metadata"]!["name"]}\"");
-            var discovery = (await cluster.ListAsync("/apis/monitoring.coreos.com/v1alpha1/namespaces/shards/scrapeconfigs")).Single();
+            var discovery = (await Api.ListAsync("/apis/monitoring.coreos.com/v1alpha1/namespaces/shards/scrapeconfigs")).Single();
             discovery["spec"]!["httpSDConfigs"]!.AsArray().Select(config => $"{config!["url"]}").Should().Equal(
                 pods.Select(pod => $"http://{pod["spec"]!["hostname"]}.{pod["spec"]!["subdomain"]}.shards.svc:10379/sd/etcd"));
         }
@@ -127,23 +129,23 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     [KubernetesFact]
     public async Task Label_from_the_installation_notes_lets_the_DaemonSet_create_pods()
     {
-        await cluster.CreateNamespaceAsync("baseline", "baseline");
+        await Api.CreateNamespaceAsync("baseline", "baseline");
 
         var notes = await HelmAsync("baseline", "install", "probe", Chart, Registry, NoMonitoring, "--set=etcd.distribution=k3s");
 
-        await cluster.WaitForAsync(
+        await Api.WaitForAsync(
             "/api/v1/namespaces/baseline/events",
             events => events.Exists(e => $"{e["message"]}".Contains("violates PodSecurity", StringComparison.Ordinal)),
             "admission rejects the pod");
         var command = notes.Split('\n').Single(line => line.Contains("kubectl label", StringComparison.Ordinal));
-        await cluster.Server.KubectlAsync(command.Trim().Split(' ')[1..]);
-        await cluster.WaitForPodAsync("baseline", "/var/lib/rancher/k3s/server/tls/etcd/client.key");
+        await Api.KubectlAsync(command.Trim().Split(' ')[1..]);
+        await Api.WaitForPodAsync("baseline", "/var/lib/rancher/k3s/server/tls/etcd/client.key");
     }
 
     [KubernetesFact]
     public async Task Every_kustomization_creates_its_pods_and_is_unchanged_when_applied_again()
     {
-        await cluster.CreateNamespaceAsync("monitoring", "restricted");
+        await Api.CreateNamespaceAsync("monitoring", "restricted");
         foreach (var (name, namespaceName, podText) in new[]
         {
             ("deployment", "monitoring", "etcd-client"), ("daemonset", "kube-system", "/etc/kubernetes/pki"),
@@ -152,26 +154,26 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         })
         {
             string[] apply = ["apply", "--kustomize", Path.Combine(Repository.Root, "deploy/kubernetes", name)];
-            await cluster.Server.KubectlAsync(apply);
+            await Api.KubectlAsync(apply);
 
-            var second = await cluster.Server.KubectlAsync(apply);
+            var second = await Api.KubectlAsync(apply);
 
             second.Split('\n', StringSplitOptions.RemoveEmptyEntries).Should().NotBeEmpty().And
                 .AllSatisfy(line => line.Should().EndWith(" unchanged", name));
             if (podText is not null)
             {
-                await cluster.WaitForPodAsync(namespaceName, podText);
+                await Api.WaitForPodAsync(namespaceName, podText);
             }
         }
     }
 
     private Task<string> HelmAsync(string namespaceName, params string[] arguments) =>
-        cluster.Server.HelmAsync([.. arguments, "--namespace", namespaceName]);
+        Api.HelmAsync([.. arguments, "--namespace", namespaceName]);
 
     private async Task<bool> UpgradeHasWatchdogAsync(string namespaceName, params string[] arguments)
     {
         await HelmAsync(namespaceName, ["upgrade", "probe", Chart, .. arguments]);
-        var rules = await cluster.ListAsync($"/apis/monitoring.coreos.com/v1/namespaces/{namespaceName}/prometheusrules");
+        var rules = await Api.ListAsync($"/apis/monitoring.coreos.com/v1/namespaces/{namespaceName}/prometheusrules");
         return rules.Single().ToJsonString().Contains("\"alert\":\"EtcdProbeWatchdog\"", StringComparison.Ordinal);
     }
 
@@ -198,7 +200,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         await HelmAsync(namespaceName, ["uninstall", .. releases]);
 
         (await GetIdentitiesAsync(namespaceName)).Should().BeEmpty();
-        await cluster.WaitForAsync($"/api/v1/namespaces/{namespaceName}/pods", pods => pods.Count == 0, "the pods are deleted");
+        await Api.WaitForAsync($"/api/v1/namespaces/{namespaceName}/pods", pods => pods.Count == 0, "the pods are deleted");
     }
 
     /// <summary>Returns the type, name and UID of the objects that Helm created.</summary>
@@ -214,7 +216,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         {
             foreach (var type in types.Split(' '))
             {
-                var objects = await cluster.ListAsync($"/{api}/namespaces/{namespaceName}/{type}?labelSelector=helm.sh/chart");
+                var objects = await Api.ListAsync($"/{api}/namespaces/{namespaceName}/{type}?labelSelector=helm.sh/chart");
                 identities.AddRange(objects.Select(o => $"{type}/{o["metadata"]!["name"]}/{o["metadata"]!["uid"]}"));
             }
         }

@@ -10,7 +10,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
 {
     private static readonly string[] SlowTestClasses =
     [
-        nameof(PromtoolVariantTests), nameof(PromtoolRuleTests), nameof(PagingScorecardTests),
+        nameof(PromtoolVariantTests), nameof(PromtoolRuleTests), nameof(PagingScorecardTests), nameof(OpenShiftChartTests),
         nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(LongTermAlertingTests), nameof(SecuredRecoveryTests),
         nameof(RestoreTests), nameof(FaultTests), nameof(UpgradeTests), nameof(SlowDiskTests), nameof(SecuredClusterTests),
         nameof(WatchTests), nameof(AlarmTests), nameof(SecretRotationTests), nameof(MembershipTests), nameof(RunbookCommandTests),

@@ -58,6 +58,14 @@ settings and rule templates, and a test compares the result with the output of t
   {{- with include "exporter.ingressUrl" . }}
     {{- if not $given.runbook_url }}{{ $_ := set $given "runbook_url" (print . "/runbooks/{name}") }}{{ end }}
   {{- end }}
+  {{- if include "exporter.usesUserWorkloadMonitoring" . }}
+    {{- /*
+    The operator adds the namespace label to every recorded series (prometheus-operator, pkg/namespacelabeler). Aggregations must keep it
+    too, or "recorded or aggregated" returns the same alert twice and the rule fails.
+    */}}
+    {{- $labels := default $catalog.rules.cluster_labels.default $given.cluster_labels | nospace | splitList "," }}
+    {{- $_ := set $given "cluster_labels" (append $labels "namespace" | uniq | join ",") }}
+  {{- end }}
   {{- /* The operator restricts an AlertmanagerConfig to alerts whose namespace label is the AlertmanagerConfig's namespace. */}}
   {{- if and (include "exporter.hasInhibition" .) (not (has "namespace" (default "" $given.cluster_labels | nospace | splitList ","))) }}
     {{- $namespace := default (include "exporter.namespace" .) (.Values.alertmanagerConfig).namespace }}
