@@ -119,8 +119,14 @@ public sealed class OpenShiftChartTests(OpenShiftStandIn cluster) : IClassFixtur
                     """, 1);
             }
 
-            await WaitForSeriesAsync(
-                $$"""etcd_probe_endpoint_cause_info{etcd_endpoint="{{leader.Endpoint}}", cause=~"slow_disk|disk_hangs"}""", cluster.Exporters.Count);
+            foreach (var exporter in cluster.Exporters)
+            {
+                await Condition.EventuallyAsync(
+                    async () => string.Join('\n', await exporter.GetFindingsAsync()),
+                    findings => findings.Contains($"WAL fsync is slow on all members: {leader.Name} ", StringComparison.Ordinal),
+                    Deadline,
+                    "the exporter lists the slowest disk first");
+            }
         }
 
         await Etcd.WaitUntilHealthyAsync();

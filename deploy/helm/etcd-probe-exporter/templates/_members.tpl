@@ -57,7 +57,7 @@ additional ServiceMonitor endpoints derive the same parameters and labels from t
   {{- /* With the Service's address, the targets of all replicas are identical, and Prometheus scrapes only one of them. */}}
   {{- $address := printf "%s.%s.svc:%s" (include "exporter.fullname" .) (include "exporter.namespace" .) (include "exporter.servicePort" .) }}
   {{- $relabelings := list (dict "action" "replace" "targetLabel" "__address__" "replacement" $address) }}
-  {{- range $cluster := $clusters }}
+  {{- range $cluster := compact $clusters }}
     {{- $endpoints := list }}
     {{- range ternary $cluster.endpoints (list $cluster.endpoints) (kindIs "slice" $cluster.endpoints) | compact }}
       {{- $endpoints = concat $endpoints (ternary (list .) (toString . | splitList ",") (kindIs "map" .)) }}
