@@ -20,13 +20,13 @@ internal static class ClusterSettings
     });
 
     public static readonly Setting DiscoverySrv = Group.Add(
-        "discovery_srv --discovery-srv -d ETCDCTL_DISCOVERY_SRV", HostName.Parser,
+        "discovery_srv --discovery-srv -d ETCDCTL_DISCOVERY_SRV", ValueParsers.Domain,
         "Also probe the endpoints in this domain's SRV records, as etcdctl does: _etcd-client-ssl._tcp (TLS) and _etcd-client._tcp "
             + "(no TLS). One of the two is sufficient. The lookup runs at startup and at every auto-reload interval.",
         cluster => cluster.DiscoverySrv, (cluster, domain) => cluster with { DiscoverySrv = domain }, defaultDescription: "none");
 
     public static readonly Setting DiscoverySrvName = Group.Add(
-        "discovery_srv_name --discovery-srv-name ETCDCTL_DISCOVERY_SRV_NAME", HostName.Parser with { Name = "name" },
+        "discovery_srv_name --discovery-srv-name ETCDCTL_DISCOVERY_SRV_NAME", ValueParsers.Domain with { Name = "name" },
         "Suffix of the SRV service name, for domains with multiple clusters. For example, events selects _etcd-client-ssl-events._tcp "
             + "and _etcd-client-events._tcp.",
         cluster => cluster.DiscoverySrvName, (cluster, name) => cluster with { DiscoverySrvName = name }, defaultDescription: "none");
@@ -43,7 +43,7 @@ internal static class ClusterSettings
         cluster => cluster.Discover, (cluster, discover) => cluster with { Discover = discover }, appliesToAllClusters: true);
 
     public static readonly Setting MetricsUrl = Group.Add(
-        "metrics_url", MetricsUrlTemplate.Parser,
+        "metrics_url", ValueParsers.MetricsUrl,
         "URL of the members' own metrics, where {host} is replaced by each endpoint's host. Needed if the client port serves "
             + "only gRPC (--listen-client-http-urls, as in k3s and RKE2). It also reveals a member that has not joined. An endpoint's "
             + "own metrics_url takes precedence.",

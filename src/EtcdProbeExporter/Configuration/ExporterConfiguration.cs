@@ -26,15 +26,6 @@ internal sealed record ExporterConfiguration
     public CheckConfiguration Check { get; init; } = new();
 }
 
-/// <summary>The settings of the disk probe, which measures the write latency of a local disk.</summary>
-internal sealed record DiskConfiguration
-{
-    /// <summary>A directory on the disk, or null if the disk probe is disabled.</summary>
-    public string? Path { get; init; }
-
-    public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(10);
-}
-
 /// <summary>The settings of the journal, which persists events and incidents across restarts.</summary>
 internal sealed record JournalConfiguration
 {

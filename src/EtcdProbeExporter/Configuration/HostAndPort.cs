@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Configuration;
@@ -50,7 +51,8 @@ internal static partial class HostAndPort
         : ParsePort(rest[1..]) is { } port ? (host, port, null)
         : Failure("the port must be a number from 1 to 65535");
 
-    private static int? ParsePort(string text) => ValueParsers.ParseWholeNumber(text) is >= 1 and <= 65535 and var port ? port : null;
+    private static int? ParsePort(string text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is >= 1 and <= 65535 ? port : null;
 
     private static (string, int, string?) Failure(string error) => ("", 0, error);
 

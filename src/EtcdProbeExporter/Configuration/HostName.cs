@@ -11,11 +11,6 @@ namespace EtcdProbeExporter.Configuration;
 /// </summary>
 internal static partial class HostName
 {
-    /// <summary>Parses a domain. A trailing dot is kept, because it marks an absolute name to which no search domain applies.</summary>
-    public static readonly ValueParser<string?> Parser = new("domain", raw =>
-        Normalize(raw.Text) is { } name ? (name, null)
-        : (null, raw.IsEmptyFlag ? null : "expected a DNS name such as etcd.example.com"));
-
     private const int MaxLength = 253;
 
     public static string FormatForUrl(string host) => host.Contains(':') ? $"[{host}]" : host;

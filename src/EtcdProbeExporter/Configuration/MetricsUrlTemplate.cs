@@ -11,9 +11,6 @@ internal static class MetricsUrlTemplate
     private const string HostPlaceholder = "{host}";
     private const string DefaultPath = "/metrics";
 
-    /// <summary>Parses the cluster-wide template, which must contain <c>{host}</c>.</summary>
-    public static readonly ValueParser<string?> Parser = new("url", raw => (raw.Text, Validate(raw.Text))) { SecretMarker = '@' };
-
     /// <summary>
     /// Gets the endpoint's own URL, falling back to the cluster's template and then to <c>/metrics</c> at the client address.
     /// </summary>
@@ -34,11 +31,12 @@ internal static class MetricsUrlTemplate
             _ => (null, "the URL must not contain credentials or a fragment"),
         };
 
-    private static string GetClientUrl(EndpointAddress endpoint) =>
-        endpoint.Socket is not { } socket ? $"{endpoint}" : endpoint.IsTls ? $"https://{socket.ServerName}" : "http://localhost";
-
-    private static string? Validate(string template) =>
+    /// <summary>Returns the error in a cluster-wide template, which must contain <c>{host}</c>, or null if it is valid.</summary>
+    public static string? Validate(string template) =>
         template.Contains(HostPlaceholder, StringComparison.Ordinal) ? Expand(template).Error
         : $"the URL must contain {HostPlaceholder} because each member has its own address; alternatively, set metrics_url on each "
             + $"endpoint";
+
+    private static string GetClientUrl(EndpointAddress endpoint) =>
+        endpoint.Socket is not { } socket ? $"{endpoint}" : endpoint.IsTls ? $"https://{socket.ServerName}" : "http://localhost";
 }

@@ -46,6 +46,14 @@ internal static class ValueParsers
     public static readonly ValueParser<string?> File = new("file", raw =>
         raw.IsEmptyFlag ? (null, null) : (raw.Path, Name.GetParseError(raw)));
 
+    /// <summary>Parses a domain. A trailing dot is kept, because it marks an absolute name to which no search domain applies.</summary>
+    public static readonly ValueParser<string?> Domain = new("domain", raw =>
+        HostName.Normalize(raw.Text) is { } name ? (name, null)
+        : (null, raw.IsEmptyFlag ? null : "expected a DNS name such as etcd.example.com"));
+
+    public static readonly ValueParser<string?> MetricsUrl =
+        new("url", raw => (raw.Text, MetricsUrlTemplate.Validate(raw.Text))) { SecretMarker = '@' };
+
     public static readonly ValueParser<int> Number = new("number", raw =>
         ParseWholeNumber(raw.Text) is { } number ? (number, null) : (0, "expected a whole number"));
 

@@ -16,6 +16,12 @@ namespace EtcdProbeExporter.Web;
 /// <param name="nativeOnly">Whether to omit classic buckets for scrapers that accept native histograms.</param>
 internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, InternalErrorReporter errors, bool nativeOnly = false)
 {
+    /// <summary>
+    /// The methods that read-only routes accept. All of them return the same status code. HAProxy health checks use OPTIONS by default
+    /// (option httpchk), and so does the configuration in the Patroni documentation.
+    /// </summary>
+    public static readonly string[] ReadMethods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
+
     private const int BlockSize = 1 << 14;
 
     private readonly ProtobufWriter _protobuf = new(registry, includeClassicBuckets: !nativeOnly); // Only one scrape is rendered at a time.
@@ -23,7 +29,7 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
 
     public void Map(IEndpointRouteBuilder routes, string path) => routes
         .MapMetrics(settings => settings.Registry = registry.Inner, path)
-        .WithMetadata(new HttpMethodMetadata(Routes.ReadMethods))
+        .WithMetadata(new HttpMethodMetadata(ReadMethods))
         .Add(endpoint =>
         {
             var writeText = endpoint.RequestDelegate!;

@@ -13,12 +13,6 @@ namespace EtcdProbeExporter.Web;
 internal sealed class Routes(
     WebConfiguration web, IExporterStatus exporter, HistoryStore history, MetricsEndpoint metrics, InternalErrorReporter errors)
 {
-    /// <summary>
-    /// The methods that read-only routes accept. All of them return the same status code. HAProxy health checks use OPTIONS by default
-    /// (option httpchk), and so does the configuration in the Patroni documentation.
-    /// </summary>
-    public static readonly string[] ReadMethods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
-
     private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath) { Shard = exporter.Shard };
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
     private readonly RenderGuard _guard = new(errors);
@@ -63,7 +57,7 @@ internal sealed class Routes(
                 context, StatusCodes.Status503ServiceUnavailable, "not ready: waiting for the first probe results\n"));
         app.MapMethods("/etcd/metrics", [HttpMethods.Get], _memberMetrics.HandleAsync); // HEAD would still fetch the full body.
         app.MapMethods("/-/reload", [HttpMethods.Post], HandleReloadAsync);
-        void MapRead(string path, RequestDelegate handler) => app.MapMethods(path, ReadMethods, handler);
+        void MapRead(string path, RequestDelegate handler) => app.MapMethods(path, MetricsEndpoint.ReadMethods, handler);
     }
 
     /// <summary>Wraps every request, so that an unhandled exception fails only that request.</summary>
