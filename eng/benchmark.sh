@@ -33,8 +33,6 @@ for revision; do
 done
 eng/publish.sh "$work/now"
 exporters+=("$work/now/etcd-probe-exporter")
-dotnet publish tests/EtcdProbeExporter.Baseline -c Release -p:PublishAot=true -o "$work/baseline" --artifacts-path "$work/build" -v quiet
-export BENCHMARK_BASELINE=$work/baseline/baseline
 dotnet build tests/EtcdProbeExporter.Benchmarks -c Release -v quiet
 dotnet build-server shutdown >/dev/null 2>&1 || true
 benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net10.0/EtcdProbeExporter.Benchmarks.dll

@@ -17,8 +17,6 @@ internal static class BenchmarkSettings
 
     public static string? GoProber => GetText("ETCD_PROBE_PEER");
 
-    public static string? Baseline => GetText("BENCHMARK_BASELINE");
-
     private static string? GetText(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text ? text : null;
 
     private static int GetInt(string variable, int defaultValue) =>

@@ -1,14 +1,11 @@
-using System.Globalization;
 using System.Text.Json;
-using EtcdProbeExporter.Baseline;
 using EtcdProbeExporter.Harness;
-using EtcdProbeExporter.Tests.Metrics;
 using static System.FormattableString;
 
 namespace EtcdProbeExporter.Benchmarks;
 
 /// <summary>
-/// Runs exporter builds, a Go prober and the baselines in turn against the same cluster. It compares request latency, scheduler lag, CPU
+/// Runs exporter builds and a Go prober in turn against the same cluster. It compares request latency, scheduler lag, CPU
 /// time per probe interval and per scrape, and memory. Absolute numbers depend on the machine, so compare the ratios. eng/benchmark.sh
 /// documents the environment variables.
 /// </summary>
@@ -24,13 +21,9 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
     private static readonly int MembersPerCluster = BenchmarkSettings.MembersPerCluster;
     private static readonly int UnresponsiveEndpointCount = BenchmarkSettings.UnresponsiveEndpointCount;
 
-    private string _lastScrape = ""; // The baselines serve the same series as the last exporter.
-
     private double IntervalsPerSecond => fleet.Endpoints.Count / interval.TotalSeconds;
 
-    private int SeriesCount => _lastScrape.Split('\n').Count(line => line is [not '#', ..]);
-
-    public async Task RunAsync(IReadOnlyList<string> exporters, string? goProber, string? baseline)
+    public async Task RunAsync(IReadOnlyList<string> exporters, string? goProber)
     {
         var measured = new List<(string Prober, BenchmarkResult Result)>();
         for (var run = 0; run < RunCount; run++)
@@ -47,26 +40,14 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
                 }
             }
 
-            if (MembersPerCluster > 0)
+            if (goProber is not null && MembersPerCluster == 0) // The Go prober supports only one cluster.
             {
-                continue; // The Go prober and the baselines support only one cluster.
-            }
-
-            using var measuring = new CancellationTokenSource();
-            var events = BareClient.GenerateEventsAsync(fleet.Endpoints[0], interval, measuring.Token);
-            if (goProber is not null)
-            {
+                using var measuring = new CancellationTokenSource();
+                var events = GenerateWatchEventsAsync(measuring.Token);
                 Add(GoProberName, await MeasureGoProberAsync(goProber));
+                await measuring.CancelAsync();
+                await events;
             }
-
-            if (baseline is not null)
-            {
-                Add("libraries only", await MeasureLibrariesAsync(baseline));
-                Add(".NET only", await MeasureFrameworkAsync(baseline));
-            }
-
-            await measuring.CancelAsync();
-            await events;
         }
 
         Console.WriteLine($"{fleet.Endpoints.Count} endpoints, interval {FormatDuration(interval)}; median of {RunCount} runs");
@@ -104,7 +85,7 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
         var second = await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat);
 
         var delta = new ScrapeDelta(ScrapedProcess.Decompress(first), ScrapedProcess.Decompress(second));
-        _lastScrape = await exporter.GetMetricsTextAsync();
+        var seriesCount = (await exporter.GetMetricsTextAsync()).Split('\n').Count(line => line is [not '#', ..]);
         return new BenchmarkResult(
             1000 * backgroundCpu / IntervalsPerSecond,
             initialMemory,
@@ -120,8 +101,8 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
             ContextSwitches = contextSwitches,
             SkippedTicks = delta.GetIncrease("etcd_probe_skipped_total"),
             MemoryAfterScrapes = memoryAfterScrapes,
-            CpuPerTextSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.TextFormat, SeriesCount, backgroundCpu),
-            CpuPerProtobufSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.ProtobufFormat, SeriesCount, backgroundCpu),
+            CpuPerTextSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.TextFormat, seriesCount, backgroundCpu),
+            CpuPerProtobufSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.ProtobufFormat, seriesCount, backgroundCpu),
         };
     }
 
@@ -154,62 +135,22 @@ internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan inter
             path.Aggregate(json.RootElement, (element, name) => element.GetProperty(name)).GetDouble() / 1000;
     }
 
-    private async Task<BenchmarkResult> MeasureLibrariesAsync(string baseline)
+    /// <summary>Writes the key that the Go prober watches once per interval, as the exporter's cluster probe does for its own.</summary>
+    private async Task GenerateWatchEventsAsync(CancellationToken stop)
     {
-        var port = Ports.Next();
-        await using var series =
-            new ConfigurationFile(string.Join('\n', ExpositionText.Parse(_lastScrape).Families.SelectMany(FormatSeriesLines)));
-        await using var process =
-            RunningProcess.Start(baseline, [.. GetBaselineArguments("packaged"), "keep", series.Path, Invariant($"{port}")]);
-        var result = ParseResult(await WaitForResultAsync(process));
-        using var libraries = new ScrapedProcess(process.Id, port);
-        await libraries.ScrapeAsync(ScrapedProcess.TextFormat, ScrapeCount);
-        return result with
+        using var http = new HttpClient { BaseAddress = new Uri($"http://{fleet.Endpoints[0]}") };
+        using var timer = new PeriodicTimer(interval);
+        using var registration = stop.Register(timer.Dispose);
+        while (await timer.WaitForNextTickAsync(CancellationToken.None))
         {
-            MemoryAfterScrapes = libraries.Memory,
-            CpuPerTextSeries = await libraries.MeasureCpuPerSeriesAsync(
-                ScrapedProcess.TextFormat, SeriesCount, result.CpuPerInterval * IntervalsPerSecond / 1000),
-        };
-    }
-
-    private async Task<BenchmarkResult> MeasureFrameworkAsync(string baseline)
-    {
-        var result = ParseResult(await RunningProcess.RunAsync(baseline, GetBaselineArguments("bare")));
-        var port = Ports.Next();
-        await using var text = new ConfigurationFile(_lastScrape);
-        await using var process = RunningProcess.Start(baseline, ["serve", text.Path, Invariant($"{port}")]);
-        using var server = new ScrapedProcess(process.Id, port);
-        await server.WaitUntilReadyAsync();
-        return result with
-        {
-            CpuPerTextSeries = await server.MeasureCpuPerSeriesAsync(ScrapedProcess.TextFormat, SeriesCount, backgroundCpu: 0),
-        };
+            using var put = new StringContent($$"""{"key":"{{Convert.ToBase64String("/go/cluster"u8)}}"}""");
+            using var response = await http.PostAsync("/v3/kv/put", put, CancellationToken.None);
+            response.EnsureSuccessStatusCode();
+        }
     }
 
     private static Task<string> WaitForResultAsync(RunningProcess process) => Condition.EventuallyAsync(
         () => Task.FromResult(process.Output), output => output.EndsWith('\n'), MeasurementDuration * 6, "the prober prints its results");
-
-    private string[] GetBaselineArguments(string client) =>
-        [client, string.Join(',', fleet.Endpoints), Invariant($"{interval.TotalSeconds}"),
-            Invariant($"{MeasurementDuration.TotalSeconds}")];
-
-    /// <summary>Parses the output of <see cref="BaselineProber.RunAsync"/>.</summary>
-    private static BenchmarkResult ParseResult(string output)
-    {
-        var all = Array.ConvertAll(output.Split(' '), figure => double.Parse(figure, CultureInfo.InvariantCulture));
-        return new BenchmarkResult(all[0], all[1], all[2], all[3], all[4], all[5], all[6]);
-    }
-
-    /// <summary>Formats one line per series. All buckets of a histogram count as one series.</summary>
-    private static IEnumerable<string> FormatSeriesLines(ExpositionText.Family family) => family.Samples
-        .GroupBy(sample => string.Join('|', sample.Labels.Where(label => label.Key != "le").Select(label => label.Value)))
-        .Select(series => string.Join(
-            '\t',
-            family.Type,
-            family.Name,
-            string.Join('|', series.First().Labels.Keys.Where(name => name != "le")),
-            series.Key,
-            string.Join('|', series.Select(sample => sample.Labels.GetValueOrDefault("le")).Where(le => le is not (null or "+Inf")))));
 
     private static string FormatDuration(TimeSpan time) => Invariant($"{time.TotalMilliseconds}ms");
 }

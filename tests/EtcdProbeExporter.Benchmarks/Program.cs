@@ -3,8 +3,8 @@ using BenchmarkDotNet.Running;
 using EtcdProbeExporter.Benchmarks;
 using EtcdProbeExporter.Configuration;
 
-// "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober and the baselines if they are
-// specified. "frozen" measures the exporter while one member of every cluster is frozen.
+// "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober if it is specified.
+// "frozen" measures the exporter while one member of every cluster is frozen.
 switch (args)
 {
     case ["parts", .. var rest]:
@@ -15,7 +15,7 @@ switch (args)
         && PrometheusDuration.Parse(interval) is (var probeInterval, null):
         await using (var fleet = await BenchmarkCluster.StartAsync(count))
         {
-            await new ComparisonBenchmark(fleet, probeInterval).RunAsync(exporters, BenchmarkSettings.GoProber, BenchmarkSettings.Baseline);
+            await new ComparisonBenchmark(fleet, probeInterval).RunAsync(exporters, BenchmarkSettings.GoProber);
         }
 
         return 0;
