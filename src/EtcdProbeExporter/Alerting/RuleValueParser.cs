@@ -24,8 +24,7 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
     ];
 
     private static readonly string BucketBoundsDescription =
-        $"a histogram bucket boundary: "
-            + $"{string.Join(", ", BucketBounds.Select(bound => PrometheusDuration.Format(TimeSpan.FromSeconds(bound))))}";
+        $"a histogram bucket boundary: {string.Join(", ", BucketBounds.Select(bound => PrometheusDuration.Format(TimeSpan.FromSeconds(bound))))}";
 
     public static IReadOnlyDictionary<string, RuleValueParser> ByKind { get; } = new Dictionary<string, RuleValueParser>
     {

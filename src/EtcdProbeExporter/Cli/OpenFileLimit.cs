@@ -19,8 +19,7 @@ internal static class OpenFileLimit
     {
         var needed = BaseDescriptors + (DescriptorsPerEndpoint * endpoints);
         return limit < needed
-            ? $"the open file limit is {limit}, but probing {endpoints} {(endpoints == 1 ? "endpoint" : "endpoints")} needs about "
-                + $"{needed}; raise LimitNOFILE (systemd) or ulimit -n"
+            ? $"the open file limit is {limit}, but probing {endpoints} {(endpoints == 1 ? "endpoint" : "endpoints")} needs about {needed}; raise LimitNOFILE (systemd) or ulimit -n"
             : null;
     }
 }

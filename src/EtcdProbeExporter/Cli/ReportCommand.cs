@@ -18,8 +18,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
 
     private static readonly CommandFlag<string?> HttpConfigFile = new(
         "--http.config.file", ValueParsers.File,
-        "HTTP client configuration for the exporter (basic_auth, tls_config), as in promtool; --cacert, --cert, --key, --user and "
-            + "--password override it");
+        "HTTP client configuration for the exporter (basic_auth, tls_config), as in promtool; --cacert, --cert, --key, --user and --password override it");
 
     private static readonly CommandFlag<string?> JournalFile = new(
         "--journal", ValueParsers.File, "read incidents from this journal file instead of querying an exporter");

@@ -47,8 +47,7 @@ internal sealed class RunbookContextResolver(
 
         if (local is null && clusters.Any(c => c.Name.Length > 0) && !context.Errors.HasErrors)
         {
-            context.Warn("cannot fill in the endpoints; select a cluster with --cluster "
-                + $"(available: {RunbookContext.FormatChoices([.. clusters.Select(c => c.Name)])})");
+            context.Warn($"cannot fill in the endpoints; select a cluster with --cluster (available: {RunbookContext.FormatChoices([.. clusters.Select(c => c.Name)])})");
         }
 
         return RunbookContext.FromConfiguration(
@@ -112,8 +111,7 @@ internal sealed class RunbookContextResolver(
             return runbookContext;
         }
 
-        context.Warn(error ?? $"the exporter at {exporter} found no unique matching cluster; select one with --cluster "
-            + $"(available: {RunbookContext.FormatChoices(runbookContext!.Choices)})");
+        context.Warn(error ?? $"the exporter at {exporter} found no unique matching cluster; select one with --cluster (available: {RunbookContext.FormatChoices(runbookContext!.Choices)})");
         return null;
     }
 }

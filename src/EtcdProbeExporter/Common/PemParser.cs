@@ -69,8 +69,7 @@ internal static class PemParser
             // Go's tls.LoadX509KeyPair, which etcdctl uses, does not accept encrypted keys either.
             return (
                 null,
-                $"{key.Path}: encrypted private keys are not supported; decrypt the key with openssl pkey "
-                    + "and make it readable only by the exporter");
+                $"{key.Path}: encrypted private keys are not supported; decrypt the key with openssl pkey and make it readable only by the exporter");
         }
 
         try

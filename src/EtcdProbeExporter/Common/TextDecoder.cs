@@ -48,8 +48,7 @@ internal static class TextDecoder
             // Old CA bundles have Latin-1 comments between their PEM blocks. The blocks themselves are ASCII (RFC 7468).
             return bytes.IndexOf("-----BEGIN "u8) >= 0 ? Encoding.Latin1.GetString(bytes) : throw new IOException(IsDer(bytes)
                 ? "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE"
-                : $"invalid {encoding.WebName.ToUpperInvariant()} {FormatPosition(bytes[..(preambleLength + Math.Max(0, e.Index))])}; "
-                    + $"{ConversionHint}");
+                : $"invalid {encoding.WebName.ToUpperInvariant()} {FormatPosition(bytes[..(preambleLength + Math.Max(0, e.Index))])}; {ConversionHint}");
         }
     }
 

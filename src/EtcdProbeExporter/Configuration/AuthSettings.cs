@@ -97,8 +97,7 @@ internal static class AuthSettings
         if (passwordOrigin is null)
         {
             errors.Add(user,
-                "no password is set for this user; use name:password, --password, ETCDCTL_PASSWORD or auth.password_file "
-                    + "(the exporter never prompts)");
+                "no password is set for this user; use name:password, --password, ETCDCTL_PASSWORD or auth.password_file (the exporter never prompts)");
         }
 
         if (password is { IsInFile: false } && FlagValueCleaner.GetPasswordWarning(password.Text) is { } warning)

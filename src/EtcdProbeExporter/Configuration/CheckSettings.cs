@@ -17,8 +17,8 @@ internal static class CheckSettings
 
     public static readonly Setting Hash = Group.Add(
         "--hash", ValueParsers.Switch,
-        "Compare the data of all members with HashKV. Each member scans its entire keyspace. Requires the root role if "
-            + "authentication is enabled.",
+        "Compare the data of all members with HashKV. Each member scans its entire keyspace. "
+            + "Requires the root role if authentication is enabled.",
         check => check.Hash, (check, hash) => check with { Hash = hash });
 
     public static readonly Setting FailOn = Group.Add(

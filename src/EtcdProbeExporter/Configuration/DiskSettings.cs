@@ -7,8 +7,9 @@ internal static class DiskSettings
 
     public static readonly Setting Path = Group.Add(
         "disk.path --disk.path", ValueParsers.File with { Name = "directory" },
-        "Directory on etcd's disk, for an exporter that runs on the same host. The disk probe writes and syncs a record there, as etcd "
-            + "does for its WAL, to distinguish a slow disk from a slow etcd. Must not be etcd's member directory.",
+        "Directory on etcd's disk, for an exporter that runs on the same host. "
+            + "The disk probe writes and syncs a record there, as etcd does for its WAL, to distinguish a slow disk from a slow etcd. "
+            + "Must not be etcd's member directory.",
         disk => disk.Path, (disk, path) => disk with { Path = path }, defaultDescription: "none");
 
     public static readonly Setting Interval = Group.Add(

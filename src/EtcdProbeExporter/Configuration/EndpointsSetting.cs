@@ -120,8 +120,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
 
     private static string? FindDuplicateError(EndpointAddress address, List<EndpointAddress> existing) =>
         existing.Exists(known => known.Authority == address.Authority) ? $"the endpoint {address.Authority} is listed twice"
-        : existing.Exists(known => known.Label == address.Label) ? $"the name {address.Label} is listed twice; "
-            + "use a unique name or omit it (it is only a label and does not have to match the member name)"
+        : existing.Exists(known => known.Label == address.Label) ? $"the name {address.Label} is listed twice; use a unique name or omit it (it is only a label and does not have to match the member name)"
         : null;
 
     /// <summary>Returns whether the first bracket is closed by the last one. This is false for <c>[::1],[::2]</c>.</summary>

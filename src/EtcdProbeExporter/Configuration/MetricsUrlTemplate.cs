@@ -34,8 +34,7 @@ internal static class MetricsUrlTemplate
     /// <summary>Returns the error in a cluster-wide template, which must contain <c>{host}</c>, or null if it is valid.</summary>
     public static string? Validate(string template) =>
         template.Contains(HostPlaceholder, StringComparison.Ordinal) ? Expand(template).Error
-        : $"the URL must contain {HostPlaceholder} because each member has its own address; alternatively, set metrics_url on each "
-            + $"endpoint";
+        : $"the URL must contain {HostPlaceholder} because each member has its own address; alternatively, set metrics_url on each endpoint";
 
     private static string GetClientUrl(EndpointAddress endpoint) =>
         endpoint.Socket is not { } socket ? $"{endpoint}" : endpoint.IsTls ? $"https://{socket.ServerName}" : "http://localhost";

@@ -58,22 +58,23 @@ internal static class ProbeSettings
 
     public static readonly Setting ReadBesideWatch = Group.Add(
         "probe.read_beside_watch", ValueParsers.Text("text"),
-        "Key prefix, such as /registry/pods/, for measuring watch latency under read load. For two seconds every minute, ten readers "
-            + "read these keys through every endpoint while a watch on the same connection is timed. Disabled by default.",
+        "Key prefix, such as /registry/pods/, for measuring watch latency under read load. "
+            + "For two seconds every minute, ten readers read these keys through every endpoint while a watch on the same connection is timed. "
+            + "Disabled by default.",
         probe => probe.ReadBesideWatch, (probe, keys) => probe with { ReadBesideWatch = keys });
 
     /// <summary>The minimum is high because HashKV scans every member's entire keyspace. The maximum must fit in a .NET timer.</summary>
     public static readonly Setting HashCheckInterval = Group.Add(
         "probe.hash_check_interval", ValueParsers.OffOrBetween(TimeSpan.FromMinutes(1), TimeSpan.FromDays(28)),
-        "How often to compare the data of all members with HashKV. Each member scans its entire keyspace. Requires the root role if "
-            + "authentication is enabled.",
+        "How often to compare the data of all members with HashKV. Each member scans its entire keyspace. "
+            + "Requires the root role if authentication is enabled.",
         probe => probe.HashCheckInterval, (probe, time) => probe with { HashCheckInterval = time });
 
     /// <summary>The maximum is etcd's own (server/embed/config.go, maxElectionMs).</summary>
     public static readonly Setting ElectionTimeout = Group.Add(
         "probe.election_timeout", ValueParsers.Duration.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(50)),
-        "The value of etcd's --election-timeout, which is 5s on k3s and RKE2. A higher value makes the exporter wait longer before it "
-            + "considers an election overdue, a member without peer traffic hung, or two leaders a split brain.",
+        "The value of etcd's --election-timeout, which is 5s on k3s and RKE2. "
+            + "A higher value makes the exporter wait longer before it considers an election overdue, a member without peer traffic hung, or two leaders a split brain.",
         probe => probe.ElectionTimeout, (probe, time) => probe with { ElectionTimeout = time });
 
     private const int MaxTimeoutInIntervals = 10;

@@ -28,22 +28,22 @@ internal static class WebSettings
 
     public static readonly Setting NativeHistogramsOnly = Group.Add(
         "--metrics.native-histograms-only", ValueParsers.Switch,
-        "Omit classic buckets when Prometheus requests native histograms. This cuts the series count by about 40%, but the "
-            + "bundled alerting rules for slow probe writes require classic buckets.",
+        "Omit classic buckets when Prometheus requests native histograms. "
+            + "This cuts the series count by about 40%, but the bundled alerting rules for slow probe writes require classic buckets.",
         web => web.NativeHistogramsOnly,
         (web, only) => web with { NativeHistogramsOnly = only });
 
     public static readonly Setting ExternalUrl = Group.Add(
         "--web.external-url", ValueParsers.ExporterUrl,
-        "URL under which the exporter is externally reachable, including any path prefix that a reverse proxy strips. Used for the "
-            + "/sd/etcd targets and for runbook links in JSON responses.",
+        "URL under which the exporter is externally reachable, including any path prefix that a reverse proxy strips. "
+            + "Used for the /sd/etcd targets and for runbook links in JSON responses.",
         web => web.ExternalUrl, (web, url) => web with { ExternalUrl = url },
         defaultDescription: "the Host header of the request");
 
     public static readonly Setting RoutePrefix = Group.Add(
         "--web.route-prefix", new ValueParser<string>("path", ParseRoutePrefix),
-        "Path prefix for all routes, for a reverse proxy that does not strip it. /-/healthy and /-/ready are also served without the "
-            + "prefix.",
+        "Path prefix for all routes, for a reverse proxy that does not strip it. "
+            + "/-/healthy and /-/ready are also served without the prefix.",
         web => web.RoutePrefix, (web, path) => web with { RoutePrefix = path });
 
     public static readonly Setting EnableLifecycle = Group.Add(
@@ -52,9 +52,9 @@ internal static class WebSettings
 
     public static readonly Setting ConfigFile = Group.Add(
         "--web.config.file", ValueParsers.Text("file") with { ValidateFile = (path, files) => WebConfigFile.Read(path, files) },
-        "Web configuration file (TLS, basic authentication and headers) in the Prometheus exporter-toolkit format. Changes and renewed "
-            + "certificates apply at the next connection or request. An invalid change is logged and ignored. Enabling or disabling "
-            + "TLS requires a restart.",
+        "Web configuration file (TLS, basic authentication and headers) in the Prometheus exporter-toolkit format. "
+            + "Changes and renewed certificates apply at the next connection or request. An invalid change is logged and ignored. "
+            + "Enabling or disabling TLS requires a restart.",
         web => web.ConfigFile, (web, path) => web with { ConfigFile = path },
         defaultDescription: "none");
 

@@ -53,8 +53,7 @@ internal static class CertificateFindings
     {
         var remaining = certificate.NotAfter - now;
         var text =
-            $"{certificate.Description} {(remaining <= TimeSpan.Zero ? "expired" : "expires")} at "
-                + $"{DisplayFormat.FormatTimestampToMinute(certificate.NotAfter)}";
+            $"{certificate.Description} {(remaining <= TimeSpan.Zero ? "expired" : "expires")} at {DisplayFormat.FormatTimestampToMinute(certificate.NotAfter)}";
         var expiry = new CertificateExpiry(
             certificate.Cause.Name, IsCa: certificate.NotBefore is null, certificate.NotAfter, HasExpired: remaining <= TimeSpan.Zero);
         if (HasReached(PageThreshold))

@@ -50,8 +50,8 @@ internal static class ClusterFindings
         CreateNote(
             AlertCatalog.ProbeStale,
             $"the exporter's CPU limit is too low: the exporter was throttled for {state.ThrottledRatio:0%} of the last few minutes. "
-            + "Throttled probes are excluded from the latency metrics. Remove the limit or at least double it. On Kubernetes, check "
-            + "resources.limits.cpu and any LimitRange, which sets a default limit"),
+            + "Throttled probes are excluded from the latency metrics. Remove the limit or at least double it. "
+            + "On Kubernetes, check resources.limits.cpu and any LimitRange, which sets a default limit"),
     ];
 
     // This is not a fault yet. The previously loaded credentials work until etcd stops accepting them.
@@ -86,8 +86,7 @@ internal static class ClusterFindings
             {
                 yield return CreateFinding(
                     LatentCauses.BackupSmall,
-                    $"the newest backup is only {DisplayFormat.FormatBytes(latest.Size)}, compared with "
-                        + $"{DisplayFormat.FormatBytes(usualSize)} for earlier backups",
+                    $"the newest backup is only {DisplayFormat.FormatBytes(latest.Size)}, compared with {DisplayFormat.FormatBytes(usualSize)} for earlier backups",
                     latest.Path);
             }
         }
@@ -185,8 +184,7 @@ internal static class ClusterFindings
             // The member has no name until it starts, so only its peer URL tells an operator which node it is.
             yield return CreateFinding(
                 LatentCauses.NeverStarted,
-                $"{(member.IsLearner ? "learner" : "member")} {MemberNames.Format(member.Id, view.MemberList)} was added but has never "
-                    + "started",
+                $"{(member.IsLearner ? "learner" : "member")} {MemberNames.Format(member.Id, view.MemberList)} was added but has never started",
                 member.PeerUrls.Count > 0 ? $"peer URL {string.Join(", ", member.PeerUrls)}" : "");
         }
 
@@ -249,9 +247,7 @@ internal static class ClusterFindings
         {
             yield return CreateFinding(
                 LatentCauses.MemberListsDiffer,
-                $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and "
-                    + $"{unprobed} are "
-                + "not");
+                $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and {unprobed} are not");
         }
     }
 

@@ -9,8 +9,9 @@ internal static class DiagnosisMetrics
         .After("etcd_probe_cluster_leader_since_timestamp_seconds")
         .Info(
             "etcd_probe_cluster_cause_info",
-            "1 while the cluster needs operator action, and absent otherwise. The first_step label is the most urgent action, as "
-                + "shown by the status page and the check subcommand. The cause label is the problem that this action addresses.",
+            "1 while the cluster needs operator action, and absent otherwise. "
+                + "The first_step label is the most urgent action, as shown by the status page and the check subcommand. "
+                + "The cause label is the problem that this action addresses.",
             ["cause", "first_step"],
             diagnosis => diagnosis.FirstStep is { } step ? [step.Cause.Name, step.Text] : null);
 
@@ -19,9 +20,9 @@ internal static class DiagnosisMetrics
         .After("etcd_probe_endpoint_stall_info")
         .Info(
             "etcd_probe_endpoint_cause_info",
-            "1 while the endpoint has a problem, and absent otherwise. The cause label is the diagnosis, which is more specific "
-                + "than the endpoint state. The first_step label is the recommended action, as shown by the status page and the check "
-                + "subcommand.",
+            "1 while the endpoint has a problem, and absent otherwise. "
+                + "The cause label is the diagnosis, which is more specific than the endpoint state. "
+                + "The first_step label is the recommended action, as shown by the status page and the check subcommand.",
             ["cause", "first_step"],
             fault => fault is { ReportedCause: { } cause } ? [cause.Name, fault.StepText] : null);
 

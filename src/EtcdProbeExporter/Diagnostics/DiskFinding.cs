@@ -35,8 +35,7 @@ internal static class DiskFinding
         return slow.Count > 1 && slow.Count * SlowWriteOneIn >= disk.RecentDurations.Count
             ? CreateNote(
                 AlertCatalog.WalFsyncSlowTicket,
-                $"is slow: {slow.Count} of the last {disk.RecentDurations.Count} writes took {limit} or longer, up to "
-                    + $"{DisplayFormat.FormatLatency(slow.Max())}")
+                $"is slow: {slow.Count} of the last {disk.RecentDurations.Count} writes took {limit} or longer, up to {DisplayFormat.FormatLatency(slow.Max())}")
             : null;
 
         Finding CreateNote(Alert alert, string description) =>

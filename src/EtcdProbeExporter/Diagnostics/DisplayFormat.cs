@@ -170,8 +170,7 @@ internal static class DisplayFormat
         var writable = state.Probes.IsWritable switch { true => "writable", false => "NOT WRITABLE", null => "writes not probed" };
         if (!state.Probes.HasMembers)
         {
-            return $"{writable}, member status unknown (probed only through "
-                + $"{string.Join(" and ", state.Probes.Endpoints.Select(e => GetPluralName(e.Kind)).Distinct())})";
+            return $"{writable}, member status unknown (probed only through {string.Join(" and ", state.Probes.Endpoints.Select(e => GetPluralName(e.Kind)).Distinct())})";
         }
 
         var leader = view.Leader is { } l

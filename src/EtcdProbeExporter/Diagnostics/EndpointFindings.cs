@@ -79,9 +79,8 @@ internal static class EndpointFindings
         else if (probes.FindOperation(ProbeOperation.Status)?.Last is { Failure: { } reason } status)
         {
             yield return Finding.CreateNote(AlertCatalog.EndpointDown, label, ((FailureReason?)reason).IsStatusDenied()
-                ? $"{endpointName} denied the status request ({DisplayFormat.FormatFailure(status)}). This etcd release requires the root "
-                    + $"role for it, so "
-                    + "the leader, database size and alarms are unknown for this endpoint"
+                ? $"{endpointName} denied the status request ({DisplayFormat.FormatFailure(status)}). "
+                    + "This etcd release requires the root role for it, so the leader, database size and alarms are unknown for this endpoint"
                 : $"the status request to {endpointName} failed ({DisplayFormat.FormatFailure(status)})");
         }
     }
@@ -147,9 +146,7 @@ internal static class EndpointFindings
             yield return Finding.CreateFault(
                 EndpointCauses.HashMismatchWithoutAlarm,
                 endpoint.Label,
-                $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} has data that differs from the "
-                    + $"{state.HashComparison!.MemberCount - 1} members it was "
-                + "compared with",
+                $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} has data that differs from the {state.HashComparison!.MemberCount - 1} members it was compared with",
                 "reads through this endpoint can return incorrect results");
         }
     }
@@ -164,8 +161,8 @@ internal static class EndpointFindings
                 EndpointCauses.LargePacketsLost,
                 probes.Address.Label,
                 $"4 KiB values fail to reach or return from {DisplayFormat.FormatEndpoint(probes, state.View)}, but small values succeed",
-                "the network path likely drops large packets, for example in an overlay or VPN with a smaller MTU. Clients on the same "
-                + "path hang when a request or response exceeds one packet");
+                "the network path likely drops large packets, for example in an overlay or VPN with a smaller MTU. "
+                + "Clients on the same path hang when a request or response exceeds one packet");
         }
     }
 
@@ -176,11 +173,9 @@ internal static class EndpointFindings
             yield return Finding.CreateFault(
                 EndpointCauses.WatchStarved,
                 probes.Address.Label,
-                $"a watch event through {DisplayFormat.FormatEndpoint(probes, state.View)} was delayed by "
-                    + $"{DisplayFormat.FormatLatency(delay)} during large range reads "
-                + "on the same connection",
-                "another connection was served during that time. API servers that list many objects through this endpoint see changes "
-                + "late");
+                $"a watch event through {DisplayFormat.FormatEndpoint(probes, state.View)} was delayed by {DisplayFormat.FormatLatency(delay)} during large range reads on the same connection",
+                "another connection was served during that time. "
+                + "API servers that list many objects through this endpoint see changes late");
         }
     }
 
@@ -201,21 +196,16 @@ internal static class EndpointFindings
                     probes.Address.Label,
                     $"{endpointName} is not renewing leases, although it accepts writes",
                     $"keep-alives fail ({(lease.KeepAlives.Last is { } last ? DisplayFormat.FormatFailure(last) : "no response")}). "
-                        + "Clients that hold a lock or a leader "
-                        + $"election "
-                    + "through this endpoint lose it when their lease expires"),
+                        + "Clients that hold a lock or a leader election through this endpoint lose it when their lease expires"),
                 LeaseProblem.EndedEarly => Finding.Create(
                     EndpointCauses.LeaseExpiredEarly,
                     probes.Address.Label,
-                    $"a lease held through {endpointName} expired early, {DisplayFormat.FormatLatency(lease.TimeSinceEarlyExpiry!.Value)} "
-                        + $"ago",
+                    $"a lease held through {endpointName} expired early, {DisplayFormat.FormatLatency(lease.TimeSinceEarlyExpiry!.Value)} ago",
                     "unless it was revoked manually, other clients may also have lost leases, and locks that they believe they hold"),
                 _ => Finding.Create(
                     EndpointCauses.LeaseNotExpiring,
                     probes.Address.Label,
-                    $"a lease granted through {endpointName} still exists "
-                        + $"{DisplayFormat.FormatLatency(lease.OverdueDuration!.Value + LeaseProbe.ExpiryGracePeriod)} after it should "
-                    + "have expired",
+                    $"a lease granted through {endpointName} still exists {DisplayFormat.FormatLatency(lease.OverdueDuration!.Value + LeaseProbe.ExpiryGracePeriod)} after it should have expired",
                     "locks held by clients that have exited are not released"),
             },
         ];
@@ -247,8 +237,7 @@ internal static class EndpointFindings
                     (false, false) => LatentCauses.NotCompacted,
                 },
                 probes.Address.Label,
-                $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its "
-                    + $"{DisplayFormat.FormatBytes(quota)} quota",
+                $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its {DisplayFormat.FormatBytes(quota)} quota",
                 $"{DisplayFormat.FormatBytes(inUse)} in use{history}");
         }
         else if (size > MinFragmentedSize && inUse > 0 && inUse < size * FragmentedRatio)
@@ -256,8 +245,7 @@ internal static class EndpointFindings
             yield return Finding.CreatePendingNote(
                 AlertCatalog.DatabaseFragmented,
                 probes.Address.Label,
-                $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} is fragmented: only "
-                    + $"{DisplayFormat.FormatBytes(inUse)} of {DisplayFormat.FormatBytes(size)} is in use");
+                $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} is fragmented: only {DisplayFormat.FormatBytes(inUse)} of {DisplayFormat.FormatBytes(size)} is in use");
         }
     }
 }

@@ -95,19 +95,17 @@ internal static class EtcdReleaseNotes
             DocsUrl + "v3.5/upgrades/upgrade_3_5/") with { RequiresAuth = true },
 
         CreateNote("3.5.0", null, ReleaseNoteKind.BreakingChange,
-            "a member fails to start with any of the flags --debug, --log-output, --log-package-levels, --logger=capnslog, "
-            + "--experimental-backend-bbolt-freelist-type or --next-cluster-version-compatible",
+            "a member fails to start with any of the flags --debug, --log-output, --log-package-levels, --logger=capnslog, --experimental-backend-bbolt-freelist-type or --next-cluster-version-compatible",
             DocsUrl + "v3.5/upgrades/upgrade_3_5/"),
         CreateNote("3.6.0", null, ReleaseNoteKind.BreakingChange,
-            "a member fails to start with --enable-v2, --experimental-enable-v2v3, --v2-deprecation=not-yet or any flag that begins "
-            + "with --proxy",
+            "a member fails to start with --enable-v2, --experimental-enable-v2v3, --v2-deprecation=not-yet or any flag that begins with --proxy",
             DocsUrl + "v3.6/upgrades/upgrade_3_6/"),
         CreateNote("3.6.0", null, ReleaseNoteKind.BreakingChange,
             "a member fails to start if it still has v2 API data. Check each member with etcdutl check v2store from 3.5.32 or later",
             "https://github.com/etcd-io/etcd/issues/20809"),
         CreateNote("3.7.0", null, ReleaseNoteKind.BreakingChange,
-            "a member fails to start with --discovery, --discovery-proxy or any flag that begins with --experimental-. etcd 3.6 already "
-            + "accepts the new flag names",
+            "a member fails to start with --discovery, --discovery-proxy or any flag that begins with --experimental-. "
+            + "etcd 3.6 already accepts the new flag names",
             DocsUrl + "v3.7/upgrades/upgrade_3_7/"),
         CreateNote("3.5.28", "3.5.31", ReleaseNoteKind.BreakingChange, StatusRequiresRoot, PullRequestUrl + "21815") with
         {

@@ -88,8 +88,7 @@ internal static class MemberMetricsFindings
         {
             yield return CreateNote(
                 AlertCatalog.WatchersSlow,
-                $"had slow watchers throughout {FormatWindow()} (watchers: {metrics.SlowWatchers ?? 0}, pending events: "
-                    + $"{metrics.PendingWatchEvents ?? 0})");
+                $"had slow watchers throughout {FormatWindow()} (watchers: {metrics.SlowWatchers ?? 0}, pending events: {metrics.PendingWatchEvents ?? 0})");
         }
 
         string FormatEndpoint() => DisplayFormat.FormatEndpoint(member.Probes, state.View);
@@ -103,6 +102,5 @@ internal static class MemberMetricsFindings
         Alert alert, string symptom, string values, LatencyThreshold threshold, List<EndpointHealth> members) => Finding.CreatePendingNote(
         alert,
         null,
-        $"{symptom}: {values} (p99 over {DisplayFormat.FormatDuration(members.Max(m => m.Probes.Metrics!.Window))}; alert threshold "
-            + $"{DisplayFormat.FormatLatency(threshold.Warning)})");
+        $"{symptom}: {values} (p99 over {DisplayFormat.FormatDuration(members.Max(m => m.Probes.Metrics!.Window))}; alert threshold {DisplayFormat.FormatLatency(threshold.Warning)})");
 }

@@ -44,8 +44,7 @@ internal static class QuorumMessages
                 ClusterCauses.FailureToleranceExhausted,
                 null,
                 participants < quorum ? "one more member failure may stop all writes"
-                    : $"{DisplayFormat.JoinNames(names)} {(names.Count == 1 ? "is" : "are")} unavailable, so the failure of another "
-                        + "member may stop all writes",
+                    : $"{DisplayFormat.JoinNames(names)} {(names.Count == 1 ? "is" : "are")} unavailable, so the failure of another member may stop all writes",
                 participants < quorum
                     ? $"writes still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable"
                     : $"{participants} of {count} voting members participate, and quorum requires {quorum}"

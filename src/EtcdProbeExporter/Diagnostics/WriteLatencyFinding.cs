@@ -58,8 +58,7 @@ internal static class WriteLatencyFinding
         $"a put through {name} took {DisplayFormat.FormatLatency(put.Duration)}";
 
     private static string DescribeRepeated(SlowPutHistory puts, ProbeResult latest, string name) =>
-        $"{puts.DelayedCount} of the last {puts.Count} puts through {name} were slow, and the latest took "
-        + $"{DisplayFormat.FormatLatency(latest.Duration)}";
+        $"{puts.DelayedCount} of the last {puts.Count} puts through {name} were slow, and the latest took {DisplayFormat.FormatLatency(latest.Duration)}";
 
     private static string DescribeBaseline(ProbeResult put) => put.BaselineLatency >= SlowPutHistory.DelayedLatency / 10
         ? $"up to {DisplayFormat.FormatLatency(put.BaselineLatency)} of that is network delay"

@@ -12,14 +12,14 @@ internal static class EndpointKindExtensions
     public static string Describe(this EndpointKind kind) => kind switch
     {
         EndpointKind.Gateway =>
-            "is a TCP gateway or load balancer. Each connection may reach a different member, so responses are attributed to the "
-                + "currently connected member",
+            "is a TCP gateway or load balancer. "
+                + "Each connection may reach a different member, so responses are attributed to the currently connected member",
         EndpointKind.Proxy =>
-            "is a gRPC proxy, not an etcd member. Only probe success and latency are measured. To monitor leadership, quorum, "
-                + "membership and consistency, probe the members directly",
+            "is a gRPC proxy, not an etcd member. Only probe success and latency are measured. "
+                + "To monitor leadership, quorum, membership and consistency, probe the members directly",
         EndpointKind.Compatible =>
-            "is an etcd-compatible server such as kine, not an etcd member. Only probe success and latency are measured. Leadership, "
-                + "quorum and consistency checks do not apply",
+            "is an etcd-compatible server such as kine, not an etcd member. Only probe success and latency are measured. "
+                + "Leadership, quorum and consistency checks do not apply",
         _ => "",
     };
 }

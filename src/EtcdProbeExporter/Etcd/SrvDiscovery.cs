@@ -84,8 +84,7 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
         List<string> urls = [.. secure.Urls, .. cluster.DiscoverySrvInsecure ? plain.Urls : []];
         return isEmpty ? $"no endpoints found in SRV records {secure.Record} and {plain.Record}"
             : urls.Count == 0 && endpoints.Count == 0
-                ? $"{plain.Record} lists only endpoints without TLS, "
-                    + "which are ignored because discovery_srv_insecure (--insecure-discovery) is false"
+                ? $"{plain.Record} lists only endpoints without TLS, which are ignored because discovery_srv_insecure (--insecure-discovery) is false"
             : urls.Count > MaxEndpoints ? $"{secure.Record} and {plain.Record} list {urls.Count} endpoints; the maximum is {MaxEndpoints}"
             : MergeEndpoints(cluster.Endpoints, urls, out endpoints);
     }

@@ -23,7 +23,7 @@ internal static class LoopbackWarning
         var kind = endpoint.Address.Socket is null ? "a loopback address" : "a Unix socket";
         return advertised.Count == 0 || advertised.Any(EndpointAddress.IsLoopbackUrl)
             ? null
-            : $"{kind}, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look "
-                + $"the same. Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
+            : $"{kind}, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look the same. "
+                + $"Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
     }
 }

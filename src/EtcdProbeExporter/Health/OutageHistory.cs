@@ -56,6 +56,5 @@ internal sealed record OutageHistory(ImmutableArray<(Instant StartedAt, Instant?
     }
 
     public override string ToString() =>
-        $"{Spans.Length} outages in the last {Math.Ceiling(ObservedDuration.TotalMinutes):0} minutes "
-        + $"({DowntimeRatio * 100:0}% of the time)";
+        $"{Spans.Length} outages in the last {Math.Ceiling(ObservedDuration.TotalMinutes):0} minutes ({DowntimeRatio * 100:0}% of the time)";
 }

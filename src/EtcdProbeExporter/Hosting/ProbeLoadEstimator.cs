@@ -30,13 +30,11 @@ internal static class ProbeLoadEstimator
     /// <summary>Returns a warning if the load exceeds the capacity, or null otherwise.</summary>
     public static string? GetOverloadWarning(IReadOnlyList<ClusterConfiguration> clusters, int cpuCount) =>
         GetLoadRatio(clusters, cpuCount) <= 1 ? null
-        : $"{CountEndpoints(clusters)} endpoints require {GetRoundsPerSecond(clusters):0} probe rounds per second. One exporter "
-            + $"supports up to {MaxEndpoints} endpoints and, with {cpuCount} {(cpuCount == 1 ? "CPU" : "CPUs")}, "
-            + $"{RoundsPerSecondPerCpu * cpuCount} probe rounds per second. "
+        : $"{CountEndpoints(clusters)} endpoints require {GetRoundsPerSecond(clusters):0} probe rounds per second. "
+            + $"One exporter supports up to {MaxEndpoints} endpoints and, with {cpuCount} {(cpuCount == 1 ? "CPU" : "CPUs")}, {RoundsPerSecondPerCpu * cpuCount} probe rounds per second. "
             + "Spread the clusters over more shards with --shard and --total-shards, or increase --probe.interval"
             + (clusters.Any(cluster => cluster.Probe.Interval < GetMinInterval(clusters))
-                ? ". Until then, the probe interval is raised to at least "
-                    + $"{GetMinInterval(clusters).TotalSeconds}s"
+                ? $". Until then, the probe interval is raised to at least {GetMinInterval(clusters).TotalSeconds}s"
                 : "");
 
     /// <summary>Returns the probe configuration, with the interval raised if the exporter could not sustain it.</summary>

@@ -28,8 +28,8 @@ internal sealed record Fault
     [Description("Stall location, as in the where label of etcd_probe_endpoint_stall_info. Null if the member is not stalled.")]
     public required string? Stall { get; init; }
 
-    [Description("Value of the cause label of etcd_probe_endpoint_cause_info, or the name of a cluster-wide cause. Absent in incidents "
-        + "recorded by older releases.")]
+    [Description("Value of the cause label of etcd_probe_endpoint_cause_info, or the name of a cluster-wide cause. "
+        + "Absent in incidents recorded by older releases.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Cause { get; init; }
 

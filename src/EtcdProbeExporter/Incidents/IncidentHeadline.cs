@@ -58,8 +58,7 @@ internal static class IncidentHeadline
         var different = others[false].DistinctBy(GetSubject).Where(f => !same.Contains(GetSubject(f))).ToList();
         var have = !isOngoing ? "had" : same.Count == 1 ? "has" : "have";
         string[] sameProblem = same.Count == 0 ? []
-            : [$"{(same.Count <= MaxListedEndpoints ? DisplayFormat.JoinNames(same) : $"{same.Count} other endpoints")} {have} the same "
-                + $"problem"];
+            : [$"{(same.Count <= MaxListedEndpoints ? DisplayFormat.JoinNames(same) : $"{same.Count} other endpoints")} {have} the same problem"];
         return sameProblem.Concat(different.Count > MaxListedEndpoints
             ? [$"{different.Count} other endpoints {(isOngoing ? "have" : "had")} other problems"]
             : different.Select(f => $"{GetSubject(f)} {GetPredicate(f, isOngoing)}"));

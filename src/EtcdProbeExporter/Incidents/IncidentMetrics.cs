@@ -11,13 +11,13 @@ internal static class IncidentMetrics
         .After("etcd_probe_cluster_leader_since_timestamp_seconds")
         .Gauge(
             "etcd_probe_cluster_incident_open",
-            "Whether an incident is open (1) or not (0). An incident opens at the first fault and closes after ten probe intervals "
-                + "(at least 10s, at most 1m) without a fault.",
+            "Whether an incident is open (1) or not (0). "
+                + "An incident opens at the first fault and closes after ten probe intervals (at least 10s, at most 1m) without a fault.",
             incident => FromBoolean(incident is not null))
         .Info(
             "etcd_probe_cluster_incident_info",
-            "1 while an incident is open, and absent otherwise. The labels describe its initial cause. The cause label is the state "
-                + "of the affected endpoint, or an alert name if the incident affects the whole cluster.",
+            "1 while an incident is open, and absent otherwise. The labels describe its initial cause. "
+                + "The cause label is the state of the affected endpoint, or an alert name if the incident affects the whole cluster.",
             ["cause", Label.Endpoint, "member_name"],
             incident => incident?.Cause is { } cause ? [cause.State ?? cause.Alert, cause.Endpoint ?? "", cause.Member] : null);
 
@@ -25,8 +25,8 @@ internal static class IncidentMetrics
         .After("etcd_probe_exporter_cpu_throttled_seconds_total")
         .Gauge(
             "etcd_probe_exporter_journal_pending_lines",
-            "Number of journal lines buffered in memory and not yet written. The value stays high if the journal's disk is full or "
-                + "hung. Absent if no journal is configured.",
+            "Number of journal lines buffered in memory and not yet written. "
+                + "The value stays high if the journal's disk is full or hung. Absent if no journal is configured.",
             history => history.PendingLines);
 
     public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Journal.Definitions];

@@ -13,6 +13,5 @@ internal sealed record JournalBacklog(int Lines, DateTimeOffset Since, string Er
         AlertCatalog.ProbeInternalError,
         null,
         $"journal writes are failing: the file has not been writable since {DisplayFormat.FormatTimestamp(Since)} ({Error}). "
-            + $"{Lines} {(Lines == 1 ? "entry is" : "entries are")} buffered in memory "
-            + "and will be lost if the exporter exits before the file is writable again");
+            + $"{Lines} {(Lines == 1 ? "entry is" : "entries are")} buffered in memory and will be lost if the exporter exits before the file is writable again");
 }

@@ -16,8 +16,7 @@ internal sealed record TimelineEvent
     [Description("Name of the cluster. Null for an event about the exporter itself.")]
     public required string? Cluster { get; init; }
 
-    [Description("What changed: state (of an endpoint), writable, leader, term, verdict (split-brain status), alarm, membership, "
-        + "violation, restore, certificate, configuration or exporter.")]
+    [Description("What changed: state (of an endpoint), writable, leader, term, verdict (split-brain status), alarm, membership, violation, restore, certificate, configuration or exporter.")]
     public required EventKind Kind { get; init; }
 
     [Description("The endpoint as host:port. Null for a cluster-wide event.")]

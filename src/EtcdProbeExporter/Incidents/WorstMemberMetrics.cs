@@ -3,8 +3,8 @@ using System.ComponentModel;
 namespace EtcdProbeExporter.Incidents;
 
 [Description(
-    "The highest value of each of a member's own measurements during an incident. Each value covers up to about a minute, and they may be "
-    + "from different times. Unknown values are null.")]
+    "The highest value of each of a member's own measurements during an incident. "
+    + "Each value covers up to about a minute, and they may be from different times. Unknown values are null.")]
 internal sealed record WorstMemberMetrics
 {
     [Description("The endpoint as host:port.")]

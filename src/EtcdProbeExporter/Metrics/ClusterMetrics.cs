@@ -15,36 +15,38 @@ internal static class ClusterMetrics
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster)
         .Counter(
             "etcd_probe_cluster_attempts_total",
-            "Total number of completed cluster probes, successful or failed. A cluster probe that fails over between endpoints "
-                + "counts once. Probes invalidated by an exporter pause are counted as skipped instead.",
+            "Total number of completed cluster probes, successful or failed. "
+                + "A cluster probe that fails over between endpoints counts once. "
+                + "Probes invalidated by an exporter pause are counted as skipped instead.",
             [Label.Operation],
             ProbeCounters.Attempts)
         .Counter(
             "etcd_probe_cluster_failures_total",
-            "Total number of cluster probes that did not succeed on any endpoint within the probe timeout, by the most specific "
-                + "failure reason among the endpoints.",
+            "Total number of cluster probes that did not succeed on any endpoint within the probe timeout, by the most specific failure reason among the endpoints.",
             [Label.Operation, Label.Reason],
             ProbeCounters.Failures)
         .Counter(
             "etcd_probe_cluster_skipped_total",
-            "Total number of scheduled cluster probes that were skipped and not counted as attempts, by reason. in_flight: the "
-                + "previous probe was still running. alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
-                + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
-                + "or paused, so the probe was not started or its result was discarded. slow_writes: unused, always 0.",
+            "Total number of scheduled cluster probes that were skipped and not counted as attempts, by reason. "
+                + "in_flight: the previous probe was still running. "
+                + "alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
+                + "quota_guard: the write was suppressed because the database is close to its quota. "
+                + "paused: the exporter was overloaded or paused, so the probe was not started or its result was discarded. "
+                + "slow_writes: unused, always 0.",
             [Label.Operation, Label.Reason],
             ProbeCounters.Skipped)
         .Histogram(
             "etcd_probe_cluster_duration_seconds",
-            "Latency of the request that succeeded in each successful cluster probe, from handing it to the connection until the "
-                + "full response arrives. Excludes time spent on other endpoints before failover, and probes delayed by CPU throttling of "
-                + "the exporter.",
+            "Latency of the request that succeeded in each successful cluster probe, from handing it to the connection until the full response arrives. "
+                + "Excludes time spent on other endpoints before failover, and probes delayed by CPU throttling of the exporter.",
             EndpointMetrics.DurationBounds,
             [Label.Operation],
             ProbeCounters.Durations)
         .Histogram(
             "etcd_probe_cluster_put_excess_seconds",
-            "Latency of successful cluster puts in excess of the network baseline. The baseline is that of "
-                + "etcd_probe_put_excess_seconds for the endpoint that served the put. Absent if writes are disabled.",
+            "Latency of successful cluster puts in excess of the network baseline. "
+                + "The baseline is that of etcd_probe_put_excess_seconds for the endpoint that served the put. "
+                + "Absent if writes are disabled.",
             EndpointMetrics.ExcessBounds,
             [],
             ProbeCounters.PutExcesses);
@@ -53,8 +55,8 @@ internal static class ClusterMetrics
     public static readonly MetricTable<ClusterState> State = new MetricTable<ClusterState>(Label.Cluster)
         .Gauge(
             "etcd_probe_cluster_success",
-            "Whether the last completed cluster probe succeeded on any endpoint (1) or failed (0). Absent until the first probe "
-                + "completes, while the probe is suppressed, and if the result has expired.",
+            "Whether the last completed cluster probe succeeded on any endpoint (1) or failed (0). "
+                + "Absent until the first probe completes, while the probe is suppressed, and if the result has expired.",
             [Label.Operation],
             c => c.Probes.Operations.Select(o => new Sample(FromBoolean(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
@@ -64,25 +66,25 @@ internal static class ClusterMetrics
             c => c.Probes.Operations.Select(o => new Sample(ToUnixSeconds(o.LastSuccessAtUtc), o.Operation.Label())))
         .Gauge(
             "etcd_probe_cluster_writable",
-            "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) "
-                + "or not (0). Absent before the first result, while probe writes are disabled or suppressed, and if writes fail only "
-                + "because the exporter is denied access.",
+            "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) or not (0). "
+                + "Absent before the first result, while probe writes are disabled or suppressed, and if writes fail only because the exporter is denied access.",
             c => FromBoolean(c.Probes.IsWritable))
         .Info(
             "etcd_probe_cluster_leader_info",
-            "Always 1, labeled with the leader that a quorum of members agrees on. The leader_endpoint label is empty if the leader "
-                + "is not probed or does not respond. Absent if there is no such leader.",
+            "Always 1, labeled with the leader that a quorum of members agrees on. "
+                + "The leader_endpoint label is empty if the leader is not probed or does not respond. "
+                + "Absent if there is no such leader.",
             ["leader_id", "leader_name", "leader_endpoint"],
             c => GetView(c)?.Leader is { } leader ? [EtcdId.Format(leader.MemberId), leader.MemberName, leader.Endpoint] : null)
         .Gauge(
             "etcd_probe_cluster_leader_since_timestamp_seconds",
-            "Unix time when this exporter first saw a quorum agree on the current leader. Reelection of the same leader does not "
-                + "reset it. Absent if there is no leader.",
+            "Unix time when this exporter first saw a quorum agree on the current leader. "
+                + "Reelection of the same leader does not reset it. Absent if there is no leader.",
             c => GetView(c) is null ? null : ToUnixSeconds(c.LeaderSince))
         .Gauge(
             "etcd_probe_cluster_has_leader",
-            "Whether a quorum of members agrees on a leader (1) or not (0). Also 0 if no member of a known cluster responds. Absent "
-                + "if the result depends on voting members that respond but do not report their status.",
+            "Whether a quorum of members agrees on a leader (1) or not (0). Also 0 if no member of a known cluster responds. "
+                + "Absent if the result depends on voting members that respond but do not report their status.",
             c => FromBoolean(GetView(c)?.HasLeader))
         .Gauge(
             "etcd_probe_cluster_raft_term",
@@ -94,8 +96,8 @@ internal static class ClusterMetrics
             c => c.Probes.HasMembers ? FromBoolean(c.Changes.Leadership.LeaderChanged) : null)
         .Counter(
             "etcd_probe_cluster_term_changes_total",
-            "Total number of observed increases of the cluster's highest raft term. Multiple elections between two observations "
-                + "count as one.",
+            "Total number of observed increases of the cluster's highest raft term. "
+                + "Multiple elections between two observations count as one.",
             c => c.Probes.HasMembers ? FromBoolean(c.Changes.Leadership.TermIncreased) : null)
         .Counter(
             "etcd_probe_cluster_leaderless_seconds_total",
@@ -107,8 +109,8 @@ internal static class ClusterMetrics
             c => GetReportedView(c)?.Claims.Count)
         .Gauge(
             "etcd_probe_cluster_leaders_claimed_in_max_term",
-            "Number of members that report themselves as the leader in the cluster's highest raft term. Absent if no member reports "
-                + "its status.",
+            "Number of members that report themselves as the leader in the cluster's highest raft term. "
+                + "Absent if no member reports its status.",
             c => GetReportedView(c)?.ClaimsInMaxTerm)
         .Gauge(
             "etcd_probe_cluster_leader_views",
@@ -120,8 +122,8 @@ internal static class ClusterMetrics
             c => GetView(c)?.ClusterIds is { Count: > 0 and var ids } ? ids : null)
         .Gauge(
             "etcd_probe_cluster_member_list_views",
-            "Number of distinct member lists reported by members, compared by member ID, role and client URL. Absent if no member "
-                + "reports a member list.",
+            "Number of distinct member lists reported by members, compared by member ID, role and client URL. "
+                + "Absent if no member reports a member list.",
             c => GetView(c) is { DistinctMemberListCount: > 0 and var views } ? views : null)
         .Gauge(
             "etcd_probe_cluster_term_spread",
@@ -129,8 +131,8 @@ internal static class ClusterMetrics
             c => GetView(c)?.MaxTerm - GetView(c)?.MinTerm)
         .Gauge(
             "etcd_probe_cluster_revision_spread",
-            "Difference between the highest and lowest revision reported by members. Members are queried at different times, so a "
-                + "nonzero value is normal during writes. Absent if no member responds.",
+            "Difference between the highest and lowest revision reported by members. "
+                + "Members are queried at different times, so a nonzero value is normal during writes. Absent if no member responds.",
             c => GetView(c)?.MaxRevision - GetView(c)?.MinRevision)
         .States(
             "etcd_probe_cluster_split_brain",
@@ -151,8 +153,9 @@ internal static class ClusterMetrics
             c => GetCurrentView(c)?.HealthyVoterCount)
         .Gauge(
             "etcd_probe_cluster_members_answering",
-            "Number of voting members that respond to requests, even if only with an error. A responding member may still be unable "
-                + "to participate in quorum (see etcd_probe_cluster_failure_tolerance). Absent until a member list has been retrieved.",
+            "Number of voting members that respond to requests, even if only with an error. "
+                + "A responding member may still be unable to participate in quorum (see etcd_probe_cluster_failure_tolerance). "
+                + "Absent until a member list has been retrieved.",
             c => GetCurrentView(c)?.RespondingVoterCount)
         .Gauge(
             "etcd_probe_cluster_quorum_size",
@@ -160,39 +163,44 @@ internal static class ClusterMetrics
             c => GetView(c)?.QuorumSize)
         .Gauge(
             "etcd_probe_cluster_failure_tolerance",
-            "Number of additional voting members that can fail without loss of quorum: the voting members able to participate in "
-                + "quorum, minus the quorum size. A negative value is the number of members missing for quorum. Absent if a voting member "
-                + "is not probed, or if the cluster remains leaderless although enough members appear able to participate.",
+            "Number of additional voting members that can fail without loss of quorum: the voting members able to participate in quorum, minus the quorum size. "
+                + "A negative value is the number of members missing for quorum. "
+                + "Absent if a voting member is not probed, or if the cluster remains leaderless although enough members appear able to participate.",
             c => GetView(c)?.FailureTolerance)
         .Gauge(
             "etcd_probe_cluster_member_mismatch",
-            "Number of discrepancies between the probed endpoints and the member list, by kind. not_in_member_list: an endpoint's "
-                + "member is not listed. not_probed, learner_not_probed: no endpoint points to a listed voting member or learner. "
-                + "never_started: a member was added but has not started. learner_disagrees: a member reports a different role than the "
-                + "list. duplicate_member: an additional endpoint points to the same member. foreign_cluster: an endpoint belongs to "
-                + "another cluster.",
+            "Number of discrepancies between the probed endpoints and the member list, by kind. "
+                + "not_in_member_list: an endpoint's member is not listed. "
+                + "not_probed, learner_not_probed: no endpoint points to a listed voting member or learner. "
+                + "never_started: a member was added but has not started. "
+                + "learner_disagrees: a member reports a different role than the list. "
+                + "duplicate_member: an additional endpoint points to the same member. "
+                + "foreign_cluster: an endpoint belongs to another cluster.",
             ["kind"],
             c => GetView(c)?.Mismatch.Kinds.Select(mismatch => new Sample(mismatch.Names.Count, mismatch.Kind)) ?? [])
         .Counter(
             "etcd_probe_consistency_violations_total",
-            "Total number of observed violations of etcd's consistency guarantees, by kind. stale_linearizable_read: a read missed "
-                + "an earlier acknowledged write. lost_write: an acknowledged write is gone (a write that timed out never counts). "
-                + "revision_regression, term_regression: a member's revision or term decreased. revision_divergence: members have "
-                + "different revisions at the same applied index. hash_mismatch: members have different data at the same revision.",
+            "Total number of observed violations of etcd's consistency guarantees, by kind. "
+                + "stale_linearizable_read: a read missed an earlier acknowledged write. "
+                + "lost_write: an acknowledged write is gone (a write that timed out never counts). "
+                + "revision_regression, term_regression: a member's revision or term decreased. "
+                + "revision_divergence: members have different revisions at the same applied index. "
+                + "hash_mismatch: members have different data at the same revision.",
             ["kind"],
             c => c.Probes.HasMembers
                 ? EnumLabels.All<ViolationKind>().Select(kind => new Sample(c.Changes.Violations.Count(v => v.Kind == kind), kind.Label()))
                 : [])
         .Gauge(
             "etcd_probe_backup_listed",
-            "Whether the last attempt to list the files that match the backup pattern succeeded (1) or failed (0). Files are listed "
-                + "once a minute. Absent unless the backups setting is set.",
+            "Whether the last attempt to list the files that match the backup pattern succeeded (1) or failed (0). "
+                + "Files are listed once a minute. Absent unless the backups setting is set.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(FromBoolean(backup.FileCount is not null), backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_files",
-            "Number of backup files that match the pattern. Excludes empty files, and files modified within the last minute because "
-                + "they may be incomplete. Absent if the files could not be listed.",
+            "Number of backup files that match the pattern. "
+                + "Excludes empty files, and files modified within the last minute because they may be incomplete. "
+                + "Absent if the files could not be listed.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(backup.FileCount, backup.Pattern)))
         .Gauge(
@@ -207,19 +215,19 @@ internal static class ClusterMetrics
             c => c.Backups.Select(backup => new Sample(backup.Latest?.Size, backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_usual_size_bytes",
-            "Median size in bytes of up to seven backup files that precede the newest one. Absent if there are fewer than two "
-                + "backup files.",
+            "Median size in bytes of up to seven backup files that precede the newest one. "
+                + "Absent if there are fewer than two backup files.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(backup.MedianSize, backup.Pattern)))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_before_timestamp_seconds",
-            "Start of validity (NotBefore) of the exporter's client certificate for the cluster, in Unix time. If several are in "
-                + "use, refers to the one that expires first. Absent if no client certificate is in use.",
+            "Start of validity (NotBefore) of the exporter's client certificate for the cluster, in Unix time. "
+                + "If several are in use, refers to the one that expires first. Absent if no client certificate is in use.",
             c => ToUnixSeconds(FindFirstToExpire(c)?.NotBefore))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_after_timestamp_seconds",
-            "Expiry time (NotAfter) of the exporter's client certificate for the cluster, in Unix time. If several are in use, "
-                + "refers to the one that expires first. Absent if no client certificate is in use.",
+            "Expiry time (NotAfter) of the exporter's client certificate for the cluster, in Unix time. "
+                + "If several are in use, refers to the one that expires first. Absent if no client certificate is in use.",
             c => ToUnixSeconds(FindFirstToExpire(c)?.NotAfter));
 
     /// <summary>Returns the cluster view, or null if no endpoint represents an etcd member.</summary>

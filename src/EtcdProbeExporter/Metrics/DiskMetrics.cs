@@ -10,8 +10,8 @@ internal static class DiskMetrics
     public static readonly MetricTable<TimeSpan?> Fsyncs = new MetricTable<TimeSpan?>()
         .Histogram(
             "etcd_probe_disk_sync_duration_seconds",
-            "Latency of fdatasync for each record that the exporter writes to disk.path. Comparable to etcd's own "
-                + "etcd_disk_wal_fsync_duration_seconds. Absent unless disk.path is set.",
+            "Latency of fdatasync for each record that the exporter writes to disk.path. "
+                + "Comparable to etcd's own etcd_disk_wal_fsync_duration_seconds. Absent unless disk.path is set.",
             EndpointMetrics.DurationBounds,
             [],
             duration => [new Sample(duration?.TotalSeconds)]);
@@ -20,8 +20,8 @@ internal static class DiskMetrics
     public static readonly MetricTable<DiskSnapshot> State = new MetricTable<DiskSnapshot>()
         .Gauge(
             "etcd_probe_disk_in_flight_seconds",
-            "Age of the running write to disk.path, or 0 if no write is running. The value rises while the disk is hung. Absent "
-                + "unless disk.path is set.",
+            "Age of the running write to disk.path, or 0 if no write is running. The value rises while the disk is hung. "
+                + "Absent unless disk.path is set.",
             d => d.InFlightDuration.TotalSeconds)
         .Total(
             "etcd_probe_disk_failures_total",
@@ -37,13 +37,13 @@ internal static class DiskMetrics
             d => GetCurrentSpace(d)?.TotalBytes)
         .Gauge(
             "etcd_probe_disk_free_inodes",
-            "Number of free inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
-                + "has no inode limit.",
+            "Number of free inodes on the file system that contains disk.path. "
+                + "Absent if disk.path is not set or the file system has no inode limit.",
             d => GetCurrentSpace(d)?.Inodes?.Free)
         .Gauge(
             "etcd_probe_disk_inodes",
-            "Total number of inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
-                + "has no inode limit.",
+            "Total number of inodes on the file system that contains disk.path. "
+                + "Absent if disk.path is not set or the file system has no inode limit.",
             d => GetCurrentSpace(d)?.Inodes?.Total);
 
     /// <summary>Returns the disk space, or null while the disk is hung, because the space is measured after each write.</summary>

@@ -25,51 +25,54 @@ internal static class EndpointMetrics
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster, Label.Endpoint)
         .Counter(
             "etcd_probe_attempts_total",
-            "Total number of completed probes of the endpoint, successful or failed. For the watch operation, each acknowledged "
-                + "cluster put counts as one expected event. Probes invalidated by an exporter pause are counted as skipped instead.",
+            "Total number of completed probes of the endpoint, successful or failed. "
+                + "For the watch operation, each acknowledged cluster put counts as one expected event. "
+                + "Probes invalidated by an exporter pause are counted as skipped instead.",
             [Label.Operation],
             ProbeCounters.Attempts)
         .Counter(
             "etcd_probe_failures_total",
-            "Total number of probes of the endpoint that failed or timed out, by reason. For the watch operation, counts events "
-                + "that were not delivered within the probe timeout.",
+            "Total number of probes of the endpoint that failed or timed out, by reason. "
+                + "For the watch operation, counts events that were not delivered within the probe timeout.",
             [Label.Operation, Label.Reason],
             ProbeCounters.Failures)
         .Counter(
             "etcd_probe_skipped_total",
-            "Total number of scheduled probes of the endpoint that were skipped and not counted as attempts, by reason. in_flight: "
-                + "the previous probe was still running. alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
-                + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
-                + "or paused, so the probe was not started or its result was discarded. slow_writes: unused, always 0.",
+            "Total number of scheduled probes of the endpoint that were skipped and not counted as attempts, by reason. "
+                + "in_flight: the previous probe was still running. "
+                + "alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
+                + "quota_guard: the write was suppressed because the database is close to its quota. "
+                + "paused: the exporter was overloaded or paused, so the probe was not started or its result was discarded. "
+                + "slow_writes: unused, always 0.",
             [Label.Operation, Label.Reason],
             ProbeCounters.Skipped)
         .Histogram(
             "etcd_probe_duration_seconds",
-            "Latency of successful probes of the endpoint, from handing the request to the connection until the full response "
-                + "arrives. Excludes probes delayed by CPU throttling of the exporter.",
+            "Latency of successful probes of the endpoint, from handing the request to the connection until the full response arrives. "
+                + "Excludes probes delayed by CPU throttling of the exporter.",
             DurationBounds,
             [Label.Operation],
             ProbeCounters.Durations)
         .Histogram(
             "etcd_probe_put_excess_seconds",
-            "Latency of successful puts through the endpoint in excess of the network baseline. The baseline is the fastest of the "
-                + "last 60 linearizable reads through the endpoint, which take the same network path. While a member's metrics show "
-                + "that reads wait for its disk or CPU, the baseline is at most the client RTT plus twice the usual peer RTT. Absent if "
-                + "writes are disabled.",
+            "Latency of successful puts through the endpoint in excess of the network baseline. "
+                + "The baseline is the fastest of the last 60 linearizable reads through the endpoint, which take the same network path. "
+                + "While a member's metrics show that reads wait for its disk or CPU, the baseline is at most the client RTT plus twice the usual peer RTT. "
+                + "Absent if writes are disabled.",
             ExcessBounds,
             [],
             ProbeCounters.PutExcesses)
         .Histogram(
             "etcd_probe_watch_delivery_seconds",
-            "Time from sending a cluster put until a watch on the endpoint receives its event. Includes only events delivered "
-                + "within the probe timeout. Absent if watches are not probed.",
+            "Time from sending a cluster put until a watch on the endpoint receives its event. "
+                + "Includes only events delivered within the probe timeout. Absent if watches are not probed.",
             DurationBounds,
             [],
             ProbeCounters.WatchDeliveries)
         .Histogram(
             "etcd_probe_connect_duration_seconds",
-            "Duration of each phase of connecting to the endpoint: dns, connect (TCP) or tls. Only phases that completed "
-                + "successfully are observed.",
+            "Duration of each phase of connecting to the endpoint: dns, connect (TCP) or tls. "
+                + "Only phases that completed successfully are observed.",
             ConnectBounds,
             ["phase"],
             ProbeCounters.ConnectDurations);
@@ -78,23 +81,24 @@ internal static class EndpointMetrics
     public static readonly MetricTable<EvaluatedEndpoint> State = new MetricTable<EvaluatedEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_endpoint_configured",
-            "Always 1 for each probed endpoint, even if it has never responded. The source label is configured, or discovered for "
-                + "an endpoint taken from the member list.",
+            "Always 1 for each probed endpoint, even if it has never responded. "
+                + "The source label is configured, or discovered for an endpoint taken from the member list.",
             ["source"],
             e => [e.Probes.Source.Label()])
         .NeverExpires()
         .Info(
             "etcd_probe_endpoint_info",
-            "Always 1. The kind label is the type of server at the endpoint. member: a single etcd member. gateway: a TCP gateway "
-                + "or load balancer, where each connection can reach a different member. proxy: a gRPC proxy. compatible: a server such "
-                + "as kine that implements the etcd API without member IDs or raft terms. Absent until the endpoint first responds.",
+            "Always 1. The kind label is the type of server at the endpoint. member: a single etcd member. "
+                + "gateway: a TCP gateway or load balancer, where each connection can reach a different member. proxy: a gRPC proxy. "
+                + "compatible: a server such as kine that implements the etcd API without member IDs or raft terms. "
+                + "Absent until the endpoint first responds.",
             ["kind"],
             e => e.Probes.Kind is { } kind ? [kind.Label()] : null)
         .Info(
             "etcd_probe_endpoint_member_info",
-            "Always 1, labeled with the ID (hex) and name of the member that last responded at the endpoint or has its address in "
-                + "the member list. The series remains while the member is down, so that alerts can name the member. Absent if the member "
-                + "is unknown or the endpoint does not point to a single member.",
+            "Always 1, labeled with the ID (hex) and name of the member that last responded at the endpoint or has its address in the member list. "
+                + "The series remains while the member is down, so that alerts can name the member. "
+                + "Absent if the member is unknown or the endpoint does not point to a single member.",
             ["member_id", "member_name"],
             e => e.Probes.Kind != EndpointKind.Gateway && e.Cluster.View.FindMember(e.Probes) is var (id, name)
                 ? [EtcdId.Format(id), name]
@@ -111,36 +115,38 @@ internal static class EndpointMetrics
             e => ToUnixSeconds(e.Endpoint.Since))
         .Info(
             "etcd_probe_endpoint_stall_info",
-            "1 while the member is write_stalled, apply_stalled or defragmenting, and absent otherwise. The where label is the "
-                + "likely stall location. log: WAL writes are blocked. apply: committed entries are not being applied. defragmentation: "
-                + "the member is defragmenting. database: only the backend database is blocked. disk: both the WAL and the backend are "
-                + "blocked. backend: defragmentation, a snapshot or the disk (the member's own metrics are needed to distinguish them and "
-                + "are not available). unclear: the location could not be determined.",
+            "1 while the member is write_stalled, apply_stalled or defragmenting, and absent otherwise. "
+                + "The where label is the likely stall location. log: WAL writes are blocked. "
+                + "apply: committed entries are not being applied. defragmentation: the member is defragmenting. "
+                + "database: only the backend database is blocked. disk: both the WAL and the backend are blocked. "
+                + "backend: defragmentation, a snapshot or the disk (the member's own metrics are needed to distinguish them and are not available). "
+                + "unclear: the location could not be determined.",
             ["where"],
             e => e.Endpoint.Stall is { } stall ? [stall.Label()] : null)
         .Gauge(
             "etcd_probe_endpoint_large_values_lost",
-            "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. This "
-                + "indicates dropped packets, typically an MTU problem, and not data loss in etcd. Absent until a large value has been "
-                + "probed, and if the result has expired.",
+            "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. "
+                + "This indicates dropped packets, typically an MTU problem, and not data loss in etcd. "
+                + "Absent until a large value has been probed, and if the result has expired.",
             e => FromBoolean(e.Probes.AreLargeValuesDropped))
         .Gauge(
             "etcd_probe_endpoint_watch_delay_beside_reads_seconds",
-            "Longest delay of a watch response while ten concurrent readers ran range reads on the same connection. The readers "
-                + "read the key prefix set in probe.read_beside_watch for two seconds once a minute. Absent if that setting is not set, "
-                + "before the first measurement, and if the measurement has expired.",
+            "Longest delay of a watch response while ten concurrent readers ran range reads on the same connection. "
+                + "The readers read the key prefix set in probe.read_beside_watch for two seconds once a minute. "
+                + "Absent if that setting is not set, before the first measurement, and if the measurement has expired.",
             e => e.Probes.WatchDelayUnderLoad?.TotalSeconds)
         .Info(
             "etcd_probe_endpoint_lease_info",
             "1 while the endpoint accepts writes but has a lease problem, and absent otherwise. The trouble label is the problem. "
-                + "not_renewed: at least three consecutive keep-alives failed. ended_early: a lease expired before its TTL elapsed "
-                + "(reported for ten minutes). never_ends: a lease that is no longer renewed has not expired after its TTL.",
+                + "not_renewed: at least three consecutive keep-alives failed. "
+                + "ended_early: a lease expired before its TTL elapsed (reported for ten minutes). "
+                + "never_ends: a lease that is no longer renewed has not expired after its TTL.",
             ["trouble"],
             e => LeaseProblemDetector.Detect(e.Probes) is { } problem ? [problem.Label()] : null)
         .Gauge(
             "etcd_probe_success",
-            "Whether the last completed probe of the endpoint succeeded (1) or failed (0). Absent until the first probe "
-                + "completes, while the probe is suppressed, and if the result has expired.",
+            "Whether the last completed probe of the endpoint succeeded (1) or failed (0). "
+                + "Absent until the first probe completes, while the probe is suppressed, and if the result has expired.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(FromBoolean(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
@@ -150,9 +156,9 @@ internal static class EndpointMetrics
             e => e.Probes.AllOperations.Select(o => new Sample(ToUnixSeconds(o.LastSuccessAtUtc), o.Operation.Label())))
         .Gauge(
             "etcd_probe_tls_peer_certificate_not_after_timestamp_seconds",
-            "Expiry time (NotAfter) of the last server certificate seen, in Unix time. The side label is client for the endpoint "
-                + "itself, or peer for the member's peer port, which is checked with a TLS handshake once an hour. Absent if no "
-                + "certificate has been seen.",
+            "Expiry time (NotAfter) of the last server certificate seen, in Unix time. "
+                + "The side label is client for the endpoint itself, or peer for the member's peer port, which is checked with a TLS handshake once an hour. "
+                + "Absent if no certificate has been seen.",
             ["side"],
             e =>
             [
@@ -161,8 +167,9 @@ internal static class EndpointMetrics
             ])
         .Gauge(
             "etcd_probe_tls_peer_certificate_not_before_timestamp_seconds",
-            "Start of validity (NotBefore) of the last server certificate seen, in Unix time. The side label is client for the "
-                + "endpoint itself, or peer for the member's peer port. Absent if no certificate has been seen.",
+            "Start of validity (NotBefore) of the last server certificate seen, in Unix time. "
+                + "The side label is client for the endpoint itself, or peer for the member's peer port. "
+                + "Absent if no certificate has been seen.",
             ["side"],
             e =>
             [
@@ -171,8 +178,8 @@ internal static class EndpointMetrics
             ])
         .Gauge(
             "etcd_probe_tls_peer_chain_not_after_timestamp_seconds",
-            "Earliest expiry time in the verified chain of the server certificate, including the CA, in Unix time. The side label "
-                + "is client for the endpoint itself, or peer for the member's peer port. Absent if no chain is known.",
+            "Earliest expiry time in the verified chain of the server certificate, including the CA, in Unix time. "
+                + "The side label is client for the endpoint itself, or peer for the member's peer port. Absent if no chain is known.",
             ["side"],
             e =>
             [

@@ -50,21 +50,19 @@ internal static class ExporterMetrics
             e => ToUnixSeconds(e.ConfigLoadedAt))
         .Total(
             "etcd_probe_exporter_internal_errors_total",
-            "Total number of internal exporter errors. Each error fails only the affected probe, evaluation or request. The where "
-                + "label is the component: probe, watch, round (cluster state evaluation), link (connection rotation), discovery, hash "
-                + "(hash comparison), witness (fetching a member's own metrics), backup, scrape, page (other HTTP requests), reload or "
-                + "history (incident tracking).",
+            "Total number of internal exporter errors. Each error fails only the affected probe, evaluation or request. "
+                + "The where label is the component: probe, watch, round (cluster state evaluation), link (connection rotation), discovery, hash (hash comparison), witness (fetching a member's own metrics), backup, scrape, page (other HTTP requests), reload or history (incident tracking).",
             ["where"],
             e => EnumLabels.All<ExporterComponent>().Select(component => new Sample(e.Errors.GetCount(component), component.Label())))
         .Total(
             "etcd_probe_exporter_cpu_throttled_seconds_total",
-            "Total time the exporter was throttled by its CPU limit, summed over all CPUs. Throttled probes are excluded from the "
-                + "latency histograms. Absent if the system does not report throttling.",
+            "Total time the exporter was throttled by its CPU limit, summed over all CPUs. "
+                + "Throttled probes are excluded from the latency histograms. Absent if the system does not report throttling.",
             e => e.ThrottledDuration?.TotalSeconds)
         .Gauge(
             "etcd_probe_exporter_load_ratio",
-            "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on "
-                + "the available CPUs. Above 1, probes start late and can time out even though etcd is healthy.",
+            "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on the available CPUs. "
+                + "Above 1, probes start late and can time out even though etcd is healthy.",
             e => e.LoadRatio)
         .Gauge(
             "etcd_probe_exporter_clusters",
@@ -83,8 +81,8 @@ internal static class ExporterMetrics
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>()
         .Histogram(
             "etcd_probe_exporter_scheduler_lag_seconds",
-            "Delay between the scheduled and the actual start of probes, across all clusters. This delay arises in the exporter and "
-                + "is not included in probe latency.",
+            "Delay between the scheduled and the actual start of probes, across all clusters. "
+                + "This delay arises in the exporter and is not included in probe latency.",
             LagBounds,
             [],
             ProbeCounters.SchedulerLags);

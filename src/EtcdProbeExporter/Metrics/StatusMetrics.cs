@@ -14,17 +14,16 @@ internal static class StatusMetrics
     public static readonly MetricTable<EvaluatedEndpoint> State = new MetricTable<EvaluatedEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_member_info",
-            "Always 1, labeled with the member ID (hex), name, etcd version and cluster ID (hex) of the member that responds at the "
-                + "endpoint. The version is empty if the exporter is denied permission to call Status. Absent while the member does not "
-                + "respond.",
+            "Always 1, labeled with the member ID (hex), name, etcd version and cluster ID (hex) of the member that responds at the endpoint. "
+                + "The version is empty if the exporter is denied permission to call Status. Absent while the member does not respond.",
             ["member_id", "member_name", "version", "cluster_id"],
             e => e.Probes.Status is { } status ? GetMemberLabels(e, status.MemberId, status.Version, status.ClusterId)
                 : e.Probes.FallbackMetadata is { } headers ? GetMemberLabels(e, headers.MemberId, "", headers.ClusterId)
                 : null)
         .Info(
             "etcd_probe_member_leader_info",
-            "Always 1, labeled with the leader that the member reports. Absent if the member has no leader or the last status probe "
-                + "failed.",
+            "Always 1, labeled with the leader that the member reports. "
+                + "Absent if the member has no leader or the last status probe failed.",
             ["leader_id", "leader_name"],
             e => e.Probes.Status is { HasLeader: true, Leader: var leader } ? [EtcdId.Format(leader), GetMemberName(e, leader)] : null)
         .Gauge(
@@ -41,8 +40,8 @@ internal static class StatusMetrics
             e => FromBoolean(e.Probes.Status?.HasLeader))
         .Gauge(
             "etcd_probe_member_raft_term",
-            "Raft term of the last entry that the member applied. The value does not advance while the member is not applying "
-                + "entries. Absent while the member does not report it.",
+            "Raft term of the last entry that the member applied. The value does not advance while the member is not applying entries. "
+                + "Absent while the member does not report it.",
             e => e.Endpoint.Metadata?.Term)
         .Gauge(
             "etcd_probe_member_raft_index",
@@ -66,31 +65,32 @@ internal static class StatusMetrics
             e => e.Probes.Status?.DbSizeInUse)
         .Gauge(
             "etcd_probe_member_db_quota_bytes",
-            "Backend quota in bytes, at which the member raises the NOSPACE alarm. Absent before etcd 3.6, and if the last status "
-                + "probe failed.",
+            "Backend quota in bytes, at which the member raises the NOSPACE alarm. "
+                + "Absent before etcd 3.6, and if the last status probe failed.",
             e => e.Probes.Status?.DbSizeQuota)
         .Info(
             "etcd_probe_member_storage_info",
-            "Always 1, labeled with the storage version of the member's database, which follows the cluster version during an "
-                + "upgrade or downgrade. Absent before etcd 3.6, and if the last status probe failed.",
+            "Always 1, labeled with the storage version of the member's database, which follows the cluster version during an upgrade or downgrade. "
+                + "Absent before etcd 3.6, and if the last status probe failed.",
             ["storage_version"],
             e => e.Probes.Status?.StorageVersion is { } version ? [version] : null)
         .Info(
             "etcd_probe_member_downgrade_info",
-            "1 while the member reports a cluster downgrade in progress, labeled with the target version. Absent otherwise, and "
-                + "before etcd 3.6.",
+            "1 while the member reports a cluster downgrade in progress, labeled with the target version. "
+                + "Absent otherwise, and before etcd 3.6.",
             ["target_version"],
             e => e.Probes.Status?.DowngradeTarget is { } target ? [target] : null)
         .Counter(
             "etcd_probe_member_term_changes_total",
-            "Total number of observed increases of the member's raft term. Multiple elections between two observations count as "
-                + "one. Absent if the endpoint does not represent an etcd member.",
+            "Total number of observed increases of the member's raft term. Multiple elections between two observations count as one. "
+                + "Absent if the endpoint does not represent an etcd member.",
             e => e.Cluster.Changes.Leadership.TermIncreasedEndpoints.Contains(e.Probes.Address.Label) ? 1 : e.Probes.Kind.RepresentsMember()
                 ? 0 : null)
         .Gauge(
             "etcd_probe_member_alarm",
-            "1 for each active alarm that the member reports. The alarm_member_id label is the ID (hex) of the member that the "
-                + "alarm applies to, or 0 if the alarm has no member ID. Absent if there is no alarm or the last status probe failed.",
+            "1 for each active alarm that the member reports. "
+                + "The alarm_member_id label is the ID (hex) of the member that the alarm applies to, or 0 if the alarm has no member ID. "
+                + "Absent if there is no alarm or the last status probe failed.",
             ["alarm", "alarm_member_id"],
             e => e.Probes.Status?.Alarms.Distinct().Select(alarm => new Sample(1, alarm.Label, EtcdId.Format(alarm.MemberId))) ?? []);
 

@@ -15,8 +15,8 @@ internal sealed record UnsupportedOperation(ProbeOperation Operation, string Ser
 
     /// <summary>Describes the consequence for the user. The text continues a sentence that starts with the server's name.</summary>
     public string Describe() => IsTransaction
-        ? $"does not support the transaction used by write mode commit (\"{ServerMessage}\"). Writes are not probed on this endpoint, "
-            + "so its health is based on the other probes. Try write mode put"
-        : $"does not support {Operation.Label()} (\"{ServerMessage}\"). The operation is not probed on this endpoint, "
-            + "so its health is based on the other probes";
+        ? $"does not support the transaction used by write mode commit (\"{ServerMessage}\"). "
+            + "Writes are not probed on this endpoint, so its health is based on the other probes. Try write mode put"
+        : $"does not support {Operation.Label()} (\"{ServerMessage}\"). "
+            + "The operation is not probed on this endpoint, so its health is based on the other probes";
 }

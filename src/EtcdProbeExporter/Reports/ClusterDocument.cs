@@ -33,8 +33,8 @@ internal sealed class ClusterDocument
     public string? Headline => StatusWording.GetProblem(_report);
 
     [Description(
-        "True if a write was acknowledged within the last probe interval plus timeout. Null if unknown, for example when probe "
-        + "writes are disabled.")]
+        "True if a write was acknowledged within the last probe interval plus timeout. "
+        + "Null if unknown, for example when probe writes are disabled.")]
     public bool? Writable => State.Probes.IsWritable;
 
     [Description("Cluster ID in hexadecimal. Null if unknown.")]
@@ -63,8 +63,8 @@ internal sealed class ClusterDocument
     public int? QuorumSize => State.View.QuorumSize;
 
     [Description(
-        "Number of additional voting members that can fail without loss of quorum. Negative if quorum is lost. Null if unknown, for "
-        + "example when a voting member is not probed.")]
+        "Number of additional voting members that can fail without loss of quorum. Negative if quorum is lost. "
+        + "Null if unknown, for example when a voting member is not probed.")]
     public int? FailureTolerance => State.View.FailureTolerance;
 
     [Description("Debounced result of split-brain detection.")]
@@ -81,8 +81,8 @@ internal sealed class ClusterDocument
         [.. _report.Diagnosis.Findings.Select(finding => new FindingDocument(finding, _exporter))];
 
     [Description(
-        "The open incident, as tracked by a running exporter. Null if there is none, or if the check subcommand has no incident "
-        + "information.")]
+        "The open incident, as tracked by a running exporter. "
+        + "Null if there is none, or if the check subcommand has no incident information.")]
     public OpenIncidentDocument? Incident => _incident;
 
     [Description("The most urgent recommended action. Null if no action is needed.")]

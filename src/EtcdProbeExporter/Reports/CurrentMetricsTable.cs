@@ -108,8 +108,8 @@ internal static class CurrentMetricsTable
         var stalled = columns.Where(c => c.Metrics is not null && c.Endpoint.Traits.HasStallLocation).Select(c => c.Heading.Name).ToList();
         if (stalled.Count > 0)
         {
-            yield return $"Writes are stalled on {DisplayFormat.JoinNames(stalled)}. An fsync or commit is counted only when it completes, "
-                + $"so a hung disk shows \"{NoObservation}\" or its earlier latency.";
+            yield return $"Writes are stalled on {DisplayFormat.JoinNames(stalled)}. "
+                + $"An fsync or commit is counted only when it completes, so a hung disk shows \"{NoObservation}\" or its earlier latency.";
         }
         else if (cells.Exists(cell => cell.Text == NoObservation))
         {

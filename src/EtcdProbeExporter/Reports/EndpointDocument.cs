@@ -30,8 +30,8 @@ internal sealed class EndpointDocument
     public DateTimeOffset StateSince => _endpoint.Since;
 
     [Description(
-        "Stall location if the member is write_stalled, apply_stalled or defragmenting, otherwise null: log (the WAL), apply, "
-        + "defragmentation, database, disk, backend or unclear. See the where label of etcd_probe_endpoint_stall_info.")]
+        "Stall location if the member is write_stalled, apply_stalled or defragmenting, otherwise null: log (the WAL), apply, defragmentation, database, disk, backend or unclear. "
+        + "See the where label of etcd_probe_endpoint_stall_info.")]
     public string? Stall => _endpoint.Stall?.Label();
 
     [Description("Member name. Empty if unknown.")]
@@ -84,8 +84,8 @@ internal sealed class EndpointDocument
     public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(_endpoint.Probes.AllOperations);
 
     [Description(
-        "The member's own measurements, computed from its metrics. A value is null if the etcd release lacks the metric. The object is "
-        + "null if there is no current sample or the endpoint is not a single member.")]
+        "The member's own measurements, computed from its metrics. A value is null if the etcd release lacks the metric. "
+        + "The object is null if there is no current sample or the endpoint is not a single member.")]
     public MemberMetricsDocument? MemberMetrics => _endpoint.Probes.Metrics is { } metrics
         ? new(metrics, _cluster.View, _cluster.TakenAt - (_cluster.Probes.TakenAt - metrics.SampledAt)) : null;
 

@@ -35,7 +35,7 @@ internal sealed class FindingDocument
     public string Runbook => _finding.Runbook;
 
     [Description(
-        "URL of the runbook on the exporter. If the exporter's address is not known, as in the check subcommand, this is the "
-        + "command that prints the runbook instead: etcd-probe-exporter runbook NAME.")]
+        "URL of the runbook on the exporter. "
+        + "If the exporter's address is not known, as in the check subcommand, this is the command that prints the runbook instead: etcd-probe-exporter runbook NAME.")]
     public string RunbookUrl => _finding.GetRunbookUrl(_exporter).ToString();
 }

@@ -13,16 +13,12 @@ internal sealed class FirstStepDocument
     internal FirstStepDocument(FirstStep step) => _step = step;
 
     [Description(
-        "The action: start, restart, open (restore connectivity), repair, renew, correct (fix a setting or credential), free "
-        + "(reclaim space), disarm, replace, stop, relieve (reduce load), wait (the condition resolves on its own) or look "
-        + "(investigate before acting).")]
+        "The action: start, restart, open (restore connectivity), repair, renew, correct (fix a setting or credential), free (reclaim space), disarm, replace, stop, relieve (reduce load), wait (the condition resolves on its own) or look (investigate before acting).")]
     public string Verb => _step.Action.Label();
 
     [Description(
-        "The target of the action: member, log_reader (the process that reads the member's log output), way (the network path from "
-        + "clients to the endpoint), network (between this member and its peers), names (DNS), certificate (the endpoint's server "
-        + "certificate), peer_certificate, client_certificate (the exporter's), configuration (the exporter's), credentials (the "
-        + "exporter's), space (in the database), alarm or disk. Empty if the action is wait or look.")]
+        "The target of the action: member, log_reader (the process that reads the member's log output), way (the network path from clients to the endpoint), network (between this member and its peers), names (DNS), certificate (the endpoint's server certificate), peer_certificate, client_certificate (the exporter's), configuration (the exporter's), credentials (the exporter's), space (in the database), alarm or disk. "
+        + "Empty if the action is wait or look.")]
     public string What => _step.Target == RemediationTarget.Nothing ? "" : _step.Target.Label();
 
     [Description("The affected endpoint as host:port. Null if the action applies to the whole cluster.")]
@@ -44,7 +40,6 @@ internal sealed class FirstStepDocument
     public string Runbook => _step.Cause.Alert.Name;
 
     [Description(
-        "The problem that the action addresses: a value of the cause label of etcd_probe_endpoint_cause_info, or a cluster-level "
-        + "cause.")]
+        "The problem that the action addresses: a value of the cause label of etcd_probe_endpoint_cause_info, or a cluster-level cause.")]
     public string Cause => _step.Cause.Name;
 }

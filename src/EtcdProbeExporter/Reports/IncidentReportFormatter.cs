@@ -48,8 +48,8 @@ internal static class IncidentReportFormatter
         foreach (var incident in incidents)
         {
             text.Append(
-                $"\n## {EscapeMarkdown(incident.Cluster)}, "
-                    + $"{DisplayFormat.FormatTimestampToMinute(incident.Began)}\n\n{EscapeMarkdown(incident.Sentence)}\n\n")
+                $"\n## {EscapeMarkdown(incident.Cluster)}, {DisplayFormat.FormatTimestampToMinute(incident.Began)}\n\n"
+                    + $"{EscapeMarkdown(incident.Sentence)}\n\n")
                 .Append("| | |\n|---|---|\n");
             foreach (var (name, value, isCommand) in GetSummaryRows(incident, now, exporter))
             {
@@ -127,8 +127,7 @@ internal static class IncidentReportFormatter
         var (duration, formatTime) = (IncidentDuration.Format(incident), TimeFormat.CreateIncidentFormatter(incident, now));
         yield return new("when", incident.Ended is { } end
             ? $"{DisplayFormat.FormatTimestamp(incident.Began)} to {DisplayFormat.FormatTimestamp(end)}, {duration}"
-            : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {duration}, "
-                + $"{(IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering")} as of "
+            : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {duration}, {(IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering")} as of "
                 + DisplayFormat.FormatTimestamp(now));
         var cause = incident.Cause;
         yield return new("cause", cause.Text);

@@ -12,8 +12,7 @@ internal static class MissingMetricsNotes
     private const int MaxNotes = 3;
     private const int MaxNames = 5;
 
-    private const string Fix = "set metrics_url in the configuration file to the address in etcd's --listen-metrics-urls, "
-        + "such as http://{host}:2381/metrics.";
+    private const string Fix = "set metrics_url in the configuration file to the address in etcd's --listen-metrics-urls, such as http://{host}:2381/metrics.";
 
     public static IEnumerable<string> Create(IReadOnlyList<MemberColumn> columns)
     {

@@ -15,8 +15,8 @@ internal sealed class OperationDocument
     public bool? Success => _operation.Last?.Succeeded;
 
     [Description(
-        "Duration of the last probe in seconds, from handing the request to the connection until completion. Null before the first "
-        + "result.")]
+        "Duration of the last probe in seconds, from handing the request to the connection until completion. "
+        + "Null before the first result.")]
     public double? DurationSeconds => _operation.Last is { } last ? Math.Round(last.Duration.TotalSeconds, 6) : null;
 
     [Description("Failure reason, as in the reason metric label. Null unless the last probe failed.")]

@@ -41,8 +41,7 @@ internal static class StatusTextFormatter
         {
             text.Append("  ");
             var since = incident is null ? ""
-                : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for "
-                    + $"{DisplayFormat.FormatDuration(TimeSpan.FromSeconds(incident.DurationSeconds))}; now ";
+                : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {DisplayFormat.FormatDuration(TimeSpan.FromSeconds(incident.DurationSeconds))}; now ";
             text.Append(TextWrapper.Wrap(since + DisplayFormat.FormatClusterSummary(state), 2, "  ", width));
         }
 

@@ -148,8 +148,7 @@ internal sealed record RunbookContext
 
             // The URL goes through the exporter, which has the client certificate that the member may require.
             Metrics = exporter is null ? null
-                : $"{exporter.ToString().TrimEnd('/')}/etcd/metrics?cluster={Uri.EscapeDataString(state.Name)}"
-                    + $"&endpoint={Uri.EscapeDataString(probes.Address.Label)}",
+                : $"{exporter.ToString().TrimEnd('/')}/etcd/metrics?cluster={Uri.EscapeDataString(state.Name)}&endpoint={Uri.EscapeDataString(probes.Address.Label)}",
         };
     }
 

@@ -15,9 +15,7 @@ internal static class RunbookPage
 
     /// <summary>The policy allows only the page's own styles and script, identified by their hashes.</summary>
     public static readonly string ContentSecurityPolicy =
-        $"default-src 'none'; style-src '{HtmlBuilder.ComputeCspHash(Style)}' '{HtmlBuilder.ComputeCspHash(RunbookStyle)}'; script-src "
-            + $"'{HtmlBuilder.ComputeCspHash(Script)}'; "
-            + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+        $"default-src 'none'; style-src '{HtmlBuilder.ComputeCspHash(Style)}' '{HtmlBuilder.ComputeCspHash(RunbookStyle)}'; script-src '{HtmlBuilder.ComputeCspHash(Script)}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /// <summary>Renders the page of an alert or a shared procedure.</summary>
     /// <param name="values">The cluster's values to substitute.</param>

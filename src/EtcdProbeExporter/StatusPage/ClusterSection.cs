@@ -98,8 +98,8 @@ internal static class ClusterSection
 
         html.Add($"<details class=\"minor\" data-key=\"failures {state.Name}\">");
         html.Add($"<summary>Failures among the last {OperationState.MaxRecentResults} probes of each operation</summary>\n<table>\n");
-        html.AddLiteral("<thead><tr><th>Endpoint</th><th>Operation</th><th>Reason</th><th>Count</th><th>First (UTC)</th><th>Last</th>"
-            + "<th>Last error</th></tr></thead>\n<tbody>\n");
+        html.AddLiteral("<thead><tr><th>Endpoint</th><th>Operation</th><th>Reason</th><th>Count</th><th>First (UTC)</th><th>Last</th><th>Last error</th></tr></thead>\n"
+            + "<tbody>\n");
         foreach (var group in failures)
         {
             var (endpoint, operation, reason) = group.Key;

@@ -35,8 +35,7 @@ internal static class LatencyStrip
         {
             var height = GetBarHeight(probes[i]);
             html.Add(
-                $"<rect class=\"{GetCssClass(probes[i])}\" x=\"{left + (i * BarWidth)}\" y=\"{Height - height}\" width=\"{BarWidth - 1}\" "
-                + $"height=\"{height}\">");
+                $"<rect class=\"{GetCssClass(probes[i])}\" x=\"{left + (i * BarWidth)}\" y=\"{Height - height}\" width=\"{BarWidth - 1}\" height=\"{height}\">");
             html.Add($"<title>{FormatTooltip(operation.Operation, probes[i])}</title></rect>");
         }
 

@@ -24,9 +24,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
 
     /// <summary>The policy allows only the page's own style and script, identified by their hashes, and same-origin requests.</summary>
     public static readonly string ContentSecurityPolicy =
-        $"default-src 'none'; style-src '{HtmlBuilder.ComputeCspHash(Style)}'; script-src '{HtmlBuilder.ComputeCspHash(Script)}'; "
-            + $"connect-src 'self'; "
-        + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+        $"default-src 'none'; style-src '{HtmlBuilder.ComputeCspHash(Style)}'; script-src '{HtmlBuilder.ComputeCspHash(Script)}'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     public ShardConfiguration Shard { get; init; } = new();
 
@@ -47,8 +45,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
             .AddLiteral("</style>\n</head>\n<body class=\"status\">\n");
         html.AddLiteral("<main id=\"status\">\n");
         html.Add(
-            $"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {FormatEvaluationTime(selected)}</p></header>"
-                + $"\n");
+            $"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {FormatEvaluationTime(selected)}</p></header>\n");
         if (Shard.IsSharded)
         {
             var scope = clusters.Count == 0 ? "No clusters are assigned to it." : "The clusters of other shards are not shown.";

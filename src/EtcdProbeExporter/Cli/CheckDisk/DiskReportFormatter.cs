@@ -13,9 +13,8 @@ internal static class DiskReportFormatter
 
     /// <summary>Formats the warning that is printed before the test starts.</summary>
     public static string FormatNotice(string directory) => Wrap(
-        $"Writing up to {DisplayFormat.FormatBytes(DiskBenchmark.MaxFileSize)} to the temporary file "
-            + $"{QuotedText.QuoteIfNeeded(Path.Combine(directory, DiskBenchmark.FileName))}. The test takes up to "
-            + $"{DisplayFormat.FormatDuration(DiskBenchmark.MaxDuration)} and slows down any etcd member on this disk.",
+        $"Writing up to {DisplayFormat.FormatBytes(DiskBenchmark.MaxFileSize)} to the temporary file {QuotedText.QuoteIfNeeded(Path.Combine(directory, DiskBenchmark.FileName))}. "
+            + $"The test takes up to {DisplayFormat.FormatDuration(DiskBenchmark.MaxDuration)} and slows down any etcd member on this disk.",
         HelpText.Width);
 
     /// <summary>Formats the progress line.</summary>
@@ -32,8 +31,9 @@ internal static class DiskReportFormatter
         return Wrap(
             assessment.IsFastEnough
                 ? $"The disk that holds {name} is fast enough for etcd: p99 fdatasync latency is {p99} ({limit})."
-                : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). Check for other I/O "
-                    + "with iostat -x 1. If there is any, stop it and rerun the test. Otherwise, move etcd to a local SSD.",
+                : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). "
+                    + "Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
+                    + "Otherwise, move etcd to a local SSD.",
             width) + $"""
 
             p50     {DisplayFormat.FormatLatency(assessment.Median)}
@@ -47,8 +47,8 @@ internal static class DiskReportFormatter
 
     /// <summary>Formats the message that replaces the result if a write hangs.</summary>
     public static string FormatHang(string directory, bool isDeleted, int width) => Wrap(
-        $"The disk that holds {QuotedText.QuoteIfNeeded(directory)} is hung: a write did not complete. etcd cannot run on this disk. Check "
-            + "dmesg and the underlying storage. This process may be unable to exit until the disk recovers."
+        $"The disk that holds {QuotedText.QuoteIfNeeded(directory)} is hung: a write did not complete. etcd cannot run on this disk. "
+            + "Check dmesg and the underlying storage. This process may be unable to exit until the disk recovers."
             + (isDeleted ? "" : $" The test file {DiskBenchmark.FileName} could not be deleted. Delete it after the disk recovers."),
         width);
 

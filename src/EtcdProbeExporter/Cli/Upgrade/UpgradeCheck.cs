@@ -94,8 +94,7 @@ internal static class UpgradeCheck
             {
                 yield return UpgradeAdvice.Blocker(
                     $"{RunningReleases.FormatGroup(group)}, which has known problems upgrading to {step.To} ({JoinDescriptions(notes)}). "
-                        + $"Upgrade to "
-                        + $"{notes[0].FixedIn} or later first",
+                        + $"Upgrade to {notes[0].FixedIn} or later first",
                     notes[0].Source);
             }
         }

@@ -64,8 +64,8 @@ internal static class UpgradeHealth
                 EndpointState.Unauthorized or EndpointState.TlsError or EndpointState.Unknown =>
                     $"{subject} not accessible to this check ({unhealthy.Key.Label()}). Run the check with credentials that etcd accepts",
                 _ =>
-                    $"{subject} unhealthy ({unhealthy.Key.Label()}), and an upgrade takes another member offline. Bring {pronoun} back "
-                    + $"first",
+                    $"{subject} unhealthy ({unhealthy.Key.Label()}), and an upgrade takes another member offline. "
+                    + $"Bring {pronoun} back first",
             });
         }
 
@@ -89,23 +89,23 @@ internal static class UpgradeHealth
         if (mismatch.NeverStarted is { Count: > 0 } added)
         {
             yield return UpgradeAdvice.Blocker(
-                $"{FormatSubject(added)} in the member list but never started, which reduces the failure tolerance. Start or remove "
-                    + $"{GetPronoun(added.Count)} first");
+                $"{FormatSubject(added)} in the member list but never started, which reduces the failure tolerance. "
+                    + $"Start or remove {GetPronoun(added.Count)} first");
         }
 
         if (mismatch.LearnerDisagrees is { Count: > 0 } mismatched)
         {
             yield return UpgradeAdvice.Blocker(
-                $"{DisplayFormat.JoinNames(mismatched)} and the member list disagree on learner status, and an upgrade may keep the wrong "
-                    + $"status. "
-                + $"Restart {GetPronoun(mismatched.Count)} first. If that does not help, remove and re-add {GetPronoun(mismatched.Count)}",
+                $"{DisplayFormat.JoinNames(mismatched)} and the member list disagree on learner status, and an upgrade may keep the wrong status. "
+                    + $"Restart {GetPronoun(mismatched.Count)} first. "
+                    + $"If that does not help, remove and re-add {GetPronoun(mismatched.Count)}",
                 "https://github.com/etcd-io/etcd/issues/20793");
         }
         else if (state.View.DistinctMemberListCount > 1)
         {
             yield return UpgradeAdvice.Blocker(
-                "members disagree on the cluster membership, and an upgrade may keep the wrong list. Run etcdctl member list against "
-                + "each member, and restart the member that differs first");
+                "members disagree on the cluster membership, and an upgrade may keep the wrong list. "
+                + "Run etcdctl member list against each member, and restart the member that differs first");
         }
     }
 
@@ -133,8 +133,8 @@ internal static class UpgradeHealth
         if (withoutStatus.Count > 0)
         {
             yield return UpgradeAdvice.Blocker(
-                $"the version of {DisplayFormat.JoinNames(withoutStatus)} is unknown because the status request was denied. Use a user "
-                    + $"with the root role");
+                $"the version of {DisplayFormat.JoinNames(withoutStatus)} is unknown because the status request was denied. "
+                    + "Use a user with the root role");
         }
 
         var downgrades = running.Members.Select(m => m.Status.DowngradeTarget).OfType<string>().Distinct().ToList();
@@ -150,8 +150,8 @@ internal static class UpgradeHealth
         if (behind.Count > 0 && running.IsSameMinorVersion && downgrades.Count == 0)
         {
             yield return UpgradeAdvice.Blocker(
-                $"the storage version of {JoinNames(behind)} is still {behind[0].Status.StorageVersion}, so the previous upgrade has not "
-                + "finished. Wait for it to finish");
+                $"the storage version of {JoinNames(behind)} is still {behind[0].Status.StorageVersion}, so the previous upgrade has not finished. "
+                + "Wait for it to finish");
         }
     }
 
@@ -164,9 +164,8 @@ internal static class UpgradeHealth
         {
             yield return new UpgradeAdvice(
                 IsBlocker: GetQuotaUsage(fullest) > QuotaFullRatio,
-                $"the database of {JoinNames(filling)} uses {GetQuotaUsage(fullest):0%} of its quota, and etcd rejects writes when it is "
-                    + $"full. "
-                + "Compact and defragment it first");
+                $"the database of {JoinNames(filling)} uses {GetQuotaUsage(fullest):0%} of its quota, and etcd rejects writes when it is full. "
+                    + "Compact and defragment it first");
         }
 
         var fragmented = running.Members.Where(m => m.Status.DbSize > MinSizeToDefragment && m.Status.DbSizeInUse > 0

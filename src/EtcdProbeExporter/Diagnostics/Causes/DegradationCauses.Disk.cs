@@ -49,8 +49,7 @@ internal static partial class DegradationCauses
                 cause,
                 suspect,
                 slow,
-                $"{operation.Name} is slow{scope}: {FormatLatencies(slow, suspect, GetLatency)} "
-                    + $"(recommended: under {Format(operation.Recommended)})",
+                $"{operation.Name} is slow{scope}: {FormatLatencies(slow, suspect, GetLatency)} (recommended: under {Format(operation.Recommended)})",
                 JoinEvidence($"p99 over {FormatDuration(suspect.Metrics.Window)}", DescribeGrowth(suspect)));
 
             // The finding also stands for the commit alert, so it is as severe as that alert would be.

@@ -41,8 +41,7 @@ internal static partial class DegradationCauses
                 suspect,
                 window.Members,
                 $"{suspect.Name} is likely overloaded by clients: {DescribeGrowth(suspect)}",
-                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} "
-                    + "cores") with
+                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} cores") with
             {
                 NeedsBaseline = true,
             };
@@ -67,8 +66,7 @@ internal static partial class DegradationCauses
             .DefaultIfEmpty((0, -1)).Max();
         string[] changes =
         [
-            index < 0 ? "" : $"{ClientActivity.Methods[index]} requests grew from {DisplayFormat.FormatRounded(usual.Requests[index])} to "
-                + $"{DisplayFormat.FormatRounded(now.Requests[index])} per second",
+            index < 0 ? "" : $"{ClientActivity.Methods[index]} requests grew from {DisplayFormat.FormatRounded(usual.Requests[index])} to {DisplayFormat.FormatRounded(now.Requests[index])} per second",
             sent == 0 ? "" : DescribeBytes("responses and watch events", usual.SentBytes, now.SentBytes),
             !received ? "" : DescribeBytes("request data", usual.ReceivedBytes, now.ReceivedBytes),
         ];

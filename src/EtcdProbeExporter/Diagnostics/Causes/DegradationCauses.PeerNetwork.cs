@@ -15,8 +15,7 @@ internal static partial class DegradationCauses
 
     public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Look)
     {
-        RequiredEvidence = "The peer round-trip time has grown, only this follower's linearizable reads are slow, "
-            + "or the member keeps losing all its peers.",
+        RequiredEvidence = "The peer round-trip time has grown, only this follower's linearizable reads are slow, or the member keeps losing all its peers.",
         PresentTense = "has a slow or unreliable peer link",
         PastTense = "had a slow or unreliable peer link",
         Specificity = Specificity.Vague,
@@ -102,8 +101,7 @@ internal static partial class DegradationCauses
             && window.Members.All(other => other == member || LinkOutlierFactor * other.SlowRequests.Count <= member.SlowRequests.Count)
             && LinkOutlierFactor * leader.LinearizableRead < delay && LinkOutlierFactor * member.SerializableRead < delay
             && HasFastDisk(member, delay) && !(member.Metrics.LeaderChanges > 1)
-            ? $"linearizable reads through it take up to {Format(reads.Max(read => read.Duration))} "
-                + $"(serializable reads: {Format(member.SerializableRead)})"
+            ? $"linearizable reads through it take up to {Format(reads.Max(read => read.Duration))} (serializable reads: {Format(member.SerializableRead)})"
             : null;
     }
 

@@ -155,8 +155,7 @@ internal static partial class EndpointCauses
 
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
     {
-        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything, "
-            + "or its metrics or peer port has also stopped responding.",
+        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything, or its metrics or peer port has also stopped responding.",
         PresentTense = "is unresponsive (its process is likely paused or hung)",
         PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,

@@ -50,9 +50,7 @@ internal sealed class ServerCertificateValidator(string host, string? caFile, Tr
             {
                 var certificate = element.Certificate;
                 return new CertificateRejectedException(
-                    $"certificate {FormatName(certificate.Subject)} (issuer {FormatName(certificate.Issuer)}) has expired or is not yet "
-                        + $"valid "
-                        + $"(valid from {FormatTime(certificate.NotBefore)} to {FormatTime(certificate.NotAfter)})",
+                    $"certificate {FormatName(certificate.Subject)} (issuer {FormatName(certificate.Issuer)}) has expired or is not yet valid (valid from {FormatTime(certificate.NotBefore)} to {FormatTime(certificate.NotAfter)})",
                     ConnectionProblem.CertificateExpired);
             }
         }
@@ -62,19 +60,14 @@ internal sealed class ServerCertificateValidator(string host, string? caFile, Tr
             var statuses = chain?.ChainStatus.Select(s => s.Status).Distinct().ToList() ?? [];
             return new CertificateRejectedException(
                 statuses.TrueForAll(s => s is X509ChainStatusFlags.PartialChain or X509ChainStatusFlags.UntrustedRoot)
-                ? $"server certificate signed by unknown authority: {FormatName(serverCertificate.Subject)} (issuer "
-                    + $"{FormatName(serverCertificate.Issuer)}, "
-                    + $"valid until {FormatTime(serverCertificate.NotAfter)}) does not chain to a CA in "
-                    + $"{caFile ?? "the system trust store"}. "
+                ? $"server certificate signed by unknown authority: {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}, valid until {FormatTime(serverCertificate.NotAfter)}) does not chain to a CA in {caFile ?? "the system trust store"}. "
                     + "Set the CA with --cacert or ca_file"
-                : $"server certificate {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}) is invalid: "
-                    + $"{string.Join(", ", statuses)}",
+                : $"server certificate {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}) is invalid: {string.Join(", ", statuses)}",
                 ConnectionProblem.CertificateUntrusted);
         }
 
         return new CertificateRejectedException(
-            $"server certificate {FormatName(serverCertificate.Subject)} is valid for {FormatAlternativeNames(serverCertificate)}, not "
-                + $"{host}",
+            $"server certificate {FormatName(serverCertificate.Subject)} is valid for {FormatAlternativeNames(serverCertificate)}, not {host}",
             ConnectionProblem.CertificateNameMismatch);
     }
 

@@ -41,9 +41,7 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
         identity.Certificate is not { } clientCertificate
         ? ("no client certificate is configured; set --cert and --key, or cert_file and key_file", ConnectionProblem.NoClientCertificate)
         : clientCertificate.NotBefore.ToUniversalTime() > now || clientCertificate.NotAfter.ToUniversalTime() < now
-            ? ($"the client certificate {material.Certificate} has expired or is not yet valid; its validity period is "
-                + $"{clientCertificate.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
-                + $"{clientCertificate.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC", ConnectionProblem.ClientCertificateExpired)
+            ? ($"the client certificate {material.Certificate} has expired or is not yet valid; its validity period is {clientCertificate.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to {clientCertificate.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC", ConnectionProblem.ClientCertificateExpired)
         : clientCertificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } usage
             && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthOid or AnyUsageOid)
             ? ($"the client certificate {material.Certificate} lacks the clientAuth extended key usage",

@@ -124,16 +124,14 @@ internal sealed class ConsistencyChecker
         {
             return new ConsistencyViolation(
                 ViolationKind.StaleLinearizableRead,
-                $"a linearizable read through member {GetName(response.MemberId)} returned revision {response.Revision}, but "
-                + $"revision {acknowledged} had been acknowledged before the read began");
+                $"a linearizable read through member {GetName(response.MemberId)} returned revision {response.Revision}, but revision {acknowledged} had been acknowledged before the read began");
         }
 
         var writtenRevision = _writesByKey.TryGetValue(key, out var writes) ? writes.GetHighestRevisionAt(sentAt) : 0;
         return modRevision < writtenRevision
             ? new ConsistencyViolation(
                 ViolationKind.LostWrite,
-                $"member {GetName(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
-                + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}")
+                $"member {GetName(response.MemberId)} returned {key} with mod revision {modRevision} at store revision {response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}")
             : null;
     }
 
@@ -226,8 +224,7 @@ internal sealed class ConsistencyChecker
                 {
                     yield return new ConsistencyViolation(
                         ViolationKind.RevisionDivergence,
-                        $"members {GetName(a.MemberId)} and {GetName(b.MemberId)} have both applied entry {a.RaftAppliedIndex} "
-                        + $"but are at revisions {a.Revision} and {b.Revision}");
+                        $"members {GetName(a.MemberId)} and {GetName(b.MemberId)} have both applied entry {a.RaftAppliedIndex} but are at revisions {a.Revision} and {b.Revision}");
                 }
             }
         }
@@ -278,6 +275,5 @@ internal sealed record SnapshotRestore(ulong TermBefore, ulong TermAfter, long R
     public long? LostRevisions => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
 
     /// <summary>Formats the restore for display, as in <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
-    public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
-        + $"{RevisionAfter}{(LostRevisions is { } lost ? $", at least {lost} revisions lost" : "")}";
+    public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → {RevisionAfter}{(LostRevisions is { } lost ? $", at least {lost} revisions lost" : "")}";
 }

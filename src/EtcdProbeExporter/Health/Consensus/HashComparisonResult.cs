@@ -34,8 +34,7 @@ internal sealed record HashComparisonResult(int MemberCount, IReadOnlyList<strin
         Compare(hashes) is { AllMatch: false }
         ? new ConsistencyViolation(
             ViolationKind.HashMismatch,
-            $"data hashes differ at revision {revision}: "
-                + $"{string.Join(", ", GetComparableHashes(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
+            $"data hashes differ at revision {revision}: {string.Join(", ", GetComparableHashes(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
         : null;
 
     // Compaction changes the hash, so only hashes with the most common compact revision are compared.

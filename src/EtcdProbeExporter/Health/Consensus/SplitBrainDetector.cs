@@ -174,8 +174,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
         return proven is null
             ? null
             : Confirmed(
-                $"{FormatClaimant(proven.A, view)} and {FormatClaimant(proven.B, view)} both commit entries as leader at term "
-                    + $"{proven.Term}");
+                $"{FormatClaimant(proven.A, view)} and {FormatClaimant(proven.B, view)} both commit entries as leader at term {proven.Term}");
 
         SplitBrainStatus Confirmed(string evidence) => new(SplitBrainState.Confirmed, now, evidence, [], null);
     }
@@ -188,9 +187,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
                 && !IsResolvedByQuorum(conflict, view))
             {
                 return Suspected(
-                    $"{FormatClaimant(conflict.A, view)} and {FormatClaimant(conflict.B, view)} both claim leadership at term "
-                        + $"{conflict.Term}, and no quorum "
-                        + "agrees on either");
+                    $"{FormatClaimant(conflict.A, view)} and {FormatClaimant(conflict.B, view)} both claim leadership at term {conflict.Term}, and no quorum agrees on either");
             }
 
             // Only the claimant that the quorum follows may commit. Without a quorum for either, only the one with the higher term may.
@@ -202,8 +199,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
                 && conflict.GetCommitAdvances(other) >= MinCommitAdvances)
             {
                 return Suspected(
-                    $"{FormatClaimant(other, view)} is still committing at term {other.Term} "
-                    + $"while the cluster follows {FormatClaimant(followed, view)} at term {followed.Term}");
+                    $"{FormatClaimant(other, view)} is still committing at term {other.Term} while the cluster follows {FormatClaimant(followed, view)} at term {followed.Term}");
             }
         }
 

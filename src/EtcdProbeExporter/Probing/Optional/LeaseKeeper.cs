@@ -111,8 +111,7 @@ internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration opti
                 {
                     Failure = FailureReason.Other,
                     Detail =
-                        $"the lease was not found {(now - held.RenewedAt.Monotonic).TotalSeconds:0}s after it was renewed with a TTL of "
-                        + $"{held.Ttl.TotalSeconds:0}s",
+                        $"the lease was not found {(now - held.RenewedAt.Monotonic).TotalSeconds:0}s after it was renewed with a TTL of {held.Ttl.TotalSeconds:0}s",
                 };
             }
 
