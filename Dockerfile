@@ -4,6 +4,7 @@ FROM mcr.microsoft.com/dotnet/sdk:10.0-noble-aot AS build
 WORKDIR /source
 # Copy the project files first so that source changes do not invalidate the restore layer.
 COPY global.json Directory.Build.props Directory.Packages.props .editorconfig ./
+COPY src/EtcdProbeExporter.Core/EtcdProbeExporter.Core.csproj src/EtcdProbeExporter.Core/
 COPY src/EtcdProbeExporter/EtcdProbeExporter.csproj src/EtcdProbeExporter/
 RUN dotnet restore src/EtcdProbeExporter/EtcdProbeExporter.csproj --use-current-runtime -p:PublishAot=true
 COPY eng/banned eng/banned

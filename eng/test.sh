@@ -144,7 +144,7 @@ total() {
 if [ -z "$all" ]; then
   not_run=$(dotnet test tests/EtcdProbeExporter.IntegrationTests -c Release --no-build --list-tests --filter "Run!=quick&Run!=manual" | grep '^    ' || true)
   log_step "not run: analyzers, native binary, 90% of randomized cases, 80% of misbehaving-peer cases, fault injection, and $(grep -c . <<<"$not_run") integration tests in:"
-  sed -E 's/^ *EtcdProbeExporter\.IntegrationTests\.(\w+)\..*/\1/' <<<"$not_run" | sort -u | paste -sd ' ' | fold -s -w 120 | sed 's/^/  /'
+  sed -E 's/^ *EtcdProbeExporter\.IntegrationTests\.\w+\.(\w+)\..*/\1/' <<<"$not_run" | sort -u | paste -sd ' ' | fold -s -w 120 | sed 's/^/  /'
   log_step "run everything with './eng/test.sh --all', or one class with 'dotnet test tests/EtcdProbeExporter.IntegrationTests --filter NAME'"
 elif ! has_kubernetes; then
   log_step "skipped: the tests that need a Kubernetes API server, because it could not be installed (it requires micromamba)"

@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Common.Scheduling;
 
 namespace EtcdProbeExporter.Tests;
 

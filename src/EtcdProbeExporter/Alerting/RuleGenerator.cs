@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
 

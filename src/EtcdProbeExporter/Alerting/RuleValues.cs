@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
 

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Cli;

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Cli.CheckDisk;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,7 +1,8 @@
 using System.Globalization;
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Srv;
 using EtcdProbeExporter.Metrics;
 using Microsoft.Win32.SafeHandles;
 

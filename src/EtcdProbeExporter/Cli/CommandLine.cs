@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Cli;
 
 /// <summary>

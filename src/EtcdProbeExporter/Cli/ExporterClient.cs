@@ -5,8 +5,10 @@ using System.Security.Authentication;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Cli;

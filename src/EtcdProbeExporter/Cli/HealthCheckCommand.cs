@@ -1,5 +1,6 @@
 using System.Net;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Cli;
 

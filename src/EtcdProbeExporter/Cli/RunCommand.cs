@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,4 +1,6 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Cli;

@@ -1,5 +1,7 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Configuration.Srv;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Cli;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Cli;
 

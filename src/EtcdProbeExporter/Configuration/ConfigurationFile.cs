@@ -1,3 +1,6 @@
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
+
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>Reads the YAML file given by <c>--config.file</c>, and declares the flags that control it.</summary>

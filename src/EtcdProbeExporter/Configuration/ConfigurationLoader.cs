@@ -1,3 +1,6 @@
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
+
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>

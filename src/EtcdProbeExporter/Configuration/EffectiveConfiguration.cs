@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Configuration.Settings;
+
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>

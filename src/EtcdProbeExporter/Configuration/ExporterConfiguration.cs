@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Logging;
 
 namespace EtcdProbeExporter.Configuration;
 

@@ -1,5 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Configuration;
 

@@ -1,4 +1,5 @@
 using System.Net;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Configuration;
 

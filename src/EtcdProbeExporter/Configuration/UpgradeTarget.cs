@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Configuration.Parsing;
+
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>Parses the target release of an etcd upgrade, such as <c>3.7</c>, <c>v3.7</c> or <c>3.7.4</c>.</summary>

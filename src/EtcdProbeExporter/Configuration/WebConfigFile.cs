@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Configuration;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Diagnostics;

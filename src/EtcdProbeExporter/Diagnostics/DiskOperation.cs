@@ -1,5 +1,5 @@
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Diagnostics;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;

@@ -2,9 +2,9 @@ using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Logging;
 
 namespace EtcdProbeExporter.Hosting;
 

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Logging;
 using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Hosting;

@@ -1,7 +1,8 @@
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Logging;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Web;

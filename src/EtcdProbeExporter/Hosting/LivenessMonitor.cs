@@ -1,4 +1,6 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Common.Scheduling;
 
 namespace EtcdProbeExporter.Hosting;
 

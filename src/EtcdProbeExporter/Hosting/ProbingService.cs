@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Web;

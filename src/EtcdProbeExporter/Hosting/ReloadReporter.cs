@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
 

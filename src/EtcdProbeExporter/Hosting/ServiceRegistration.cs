@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;

@@ -1,6 +1,8 @@
 using System.Threading.Channels;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Incidents;
 

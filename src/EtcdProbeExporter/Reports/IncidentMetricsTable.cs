@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;

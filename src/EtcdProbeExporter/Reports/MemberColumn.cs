@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Reports;

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Reports;

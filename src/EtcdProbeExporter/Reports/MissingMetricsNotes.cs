@@ -1,7 +1,7 @@
 using System.Globalization;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Reports;

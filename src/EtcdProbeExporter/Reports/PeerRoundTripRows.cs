@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Reports;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Web;

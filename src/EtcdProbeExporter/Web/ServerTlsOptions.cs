@@ -2,7 +2,7 @@ using System.Formats.Asn1;
 using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Configuration;
 using Microsoft.AspNetCore.Connections;
 

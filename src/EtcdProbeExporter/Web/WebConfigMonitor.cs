@@ -1,4 +1,6 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Web;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Configuration.Srv;
 using EtcdProbeExporter.Tests.Configuration;
 using EtcdProbeExporter.Tests.Web;
 using Microsoft.AspNetCore.Http;

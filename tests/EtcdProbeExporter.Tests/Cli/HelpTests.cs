@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Tests.Cli;
 

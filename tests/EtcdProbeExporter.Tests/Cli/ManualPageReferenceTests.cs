@@ -1,6 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Tests.Cli;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 

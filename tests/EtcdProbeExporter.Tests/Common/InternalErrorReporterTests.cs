@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Logging;
 
 namespace EtcdProbeExporter.Tests.Common;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Logging;
 using Microsoft.Extensions.Logging;
 
 namespace EtcdProbeExporter.Tests.Common;

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Metrics;

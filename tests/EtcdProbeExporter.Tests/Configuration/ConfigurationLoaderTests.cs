@@ -1,5 +1,5 @@
-using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Logging;
 using Microsoft.Extensions.Logging;
 
 namespace EtcdProbeExporter.Tests.Configuration;

@@ -1,5 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Runbooks;

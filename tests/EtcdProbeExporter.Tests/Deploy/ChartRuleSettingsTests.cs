@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 

@@ -4,7 +4,8 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Reports;

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;

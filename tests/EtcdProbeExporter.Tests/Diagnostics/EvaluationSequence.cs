@@ -1,6 +1,6 @@
-using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Logging;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;

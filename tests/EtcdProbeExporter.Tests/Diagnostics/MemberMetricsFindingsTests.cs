@@ -1,11 +1,11 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Reports;
-using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Diagnostics;
 

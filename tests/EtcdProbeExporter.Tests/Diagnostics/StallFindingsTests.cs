@@ -2,9 +2,10 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Tests.Etcd;
+using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 

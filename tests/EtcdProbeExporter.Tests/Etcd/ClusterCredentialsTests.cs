@@ -1,7 +1,7 @@
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Logging;
 using EtcdProbeExporter.Tests.Configuration;
 using EtcdProbeExporter.Tests.Etcd.Connection;
 

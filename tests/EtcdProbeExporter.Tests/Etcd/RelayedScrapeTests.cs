@@ -1,5 +1,7 @@
 using System.Text;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Tests.Etcd.Sampling;
+using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 

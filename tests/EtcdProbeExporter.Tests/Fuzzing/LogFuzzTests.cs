@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Logging;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 

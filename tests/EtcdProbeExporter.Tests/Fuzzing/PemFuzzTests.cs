@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Tests.Etcd.Connection;
 

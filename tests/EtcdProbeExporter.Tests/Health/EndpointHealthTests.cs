@@ -1,9 +1,10 @@
 using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Tests.Etcd;
+using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Health.ProbeData;

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Tests.Etcd;
+using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Reports;
-using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Health;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Tests.Reports;
 

@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Incidents;

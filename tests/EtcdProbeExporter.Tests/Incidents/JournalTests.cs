@@ -1,5 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;

@@ -1,5 +1,5 @@
 using System.Text;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Monitoring;
 
 namespace EtcdProbeExporter.Tests.Monitoring;

@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;

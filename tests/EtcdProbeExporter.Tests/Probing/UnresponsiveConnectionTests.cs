@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;

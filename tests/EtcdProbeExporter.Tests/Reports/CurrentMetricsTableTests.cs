@@ -2,6 +2,7 @@ using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;

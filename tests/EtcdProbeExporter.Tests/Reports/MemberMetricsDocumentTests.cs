@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;

@@ -7,6 +7,8 @@ using System.Text;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Certificates;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Incidents;

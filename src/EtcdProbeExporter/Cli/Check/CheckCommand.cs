@@ -1,5 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Cli.Check;
 

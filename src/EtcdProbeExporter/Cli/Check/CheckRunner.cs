@@ -4,6 +4,8 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli.Upgrade;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;

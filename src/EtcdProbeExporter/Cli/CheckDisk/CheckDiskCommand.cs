@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Cli.CheckDisk;
 

@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Cli.CheckDisk;
 

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Diagnostics;
 
 namespace EtcdProbeExporter.Cli.CheckDisk;

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Diagnostics.Degradation;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;

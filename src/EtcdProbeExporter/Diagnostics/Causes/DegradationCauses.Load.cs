@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Degradation;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 

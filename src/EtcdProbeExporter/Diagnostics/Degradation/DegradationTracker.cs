@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Degradation;

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Cli.CheckDisk;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Tests.Cli.CheckDisk;
 

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
-using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
 

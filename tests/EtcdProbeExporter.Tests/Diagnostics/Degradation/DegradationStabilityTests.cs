@@ -1,10 +1,10 @@
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
-using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
 

@@ -1,13 +1,13 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
-using static EtcdProbeExporter.Tests.Etcd.TestMemberMetrics;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;

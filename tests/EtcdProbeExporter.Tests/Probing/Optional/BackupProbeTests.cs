@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;

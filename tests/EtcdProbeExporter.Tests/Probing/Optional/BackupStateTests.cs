@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Tests.Probing.Optional;

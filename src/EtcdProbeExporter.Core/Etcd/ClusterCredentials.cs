@@ -1,0 +1,154 @@
+using EtcdProbeExporter.Common.Certificates;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd.Connection;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>
+/// Holds the TLS credentials and password of one cluster and reloads them from their files. While a secret is being rotated, files can be
+/// missing, empty, partially written or mismatched. The previous credentials then stay in effect, and the problem is logged once and listed
+/// in <see cref="Errors"/> until it is fixed. This class is thread-safe and does not throw.
+/// </summary>
+internal sealed partial class ClusterCredentials
+{
+    private readonly ClusterConfiguration _cluster;
+    private readonly Lock _lock = new();
+    private ILogger _logger = NullLogger.Instance; // The initial load is not logged as a change.
+    private volatile TlsCredentials? _tls;
+    private volatile string? _tlsError;
+    private volatile string? _passwordError;
+    private volatile int _version;
+    private string? _password;
+
+    private ClusterCredentials(ClusterConfiguration cluster) => _cluster = cluster;
+
+    /// <summary>Increases whenever the credentials change. A connection opened with an older version should be replaced.</summary>
+    public int Version => _version;
+
+    /// <summary>
+    /// The TLS credentials for new connections. Replaced credentials are not disposed, because open connections may still use them.
+    /// </summary>
+    public TlsCredentials Tls => _tls!;
+
+    /// <summary>
+    /// The reasons why credential files are currently unusable, or an empty list if all are valid. The messages contain no secrets.
+    /// </summary>
+    public IReadOnlyList<string> Errors => [.. new[] { _tlsError, _passwordError }.OfType<string>()];
+
+    /// <summary>
+    /// Loads the files for the first time. Every file must be valid, because there are no previous credentials to fall back on.
+    /// </summary>
+    public static (ClusterCredentials? Credentials, string? Error) Load(ClusterConfiguration cluster, ILogger logger)
+    {
+        var credentials = new ClusterCredentials(cluster);
+        credentials.Refresh();
+        (credentials._logger, credentials._version) = (logger, 0);
+        return credentials.Errors is [var error, ..] ? (null, error) : (credentials, null);
+    }
+
+    /// <summary>Reloads the files and applies those that are valid.</summary>
+    public void Refresh()
+    {
+        lock (_lock)
+        {
+            _tlsError = LogErrorChange(_tlsError, ReloadTls(_cluster.Tls));
+            GetPassword();
+        }
+    }
+
+    /// <summary>Rereads the password file and returns the last valid password. Call this method for each authentication.</summary>
+    public string GetPassword()
+    {
+        lock (_lock)
+        {
+            _passwordError = LogErrorChange(_passwordError, _cluster.Auth?.PasswordFile is { } path ? ReloadPassword(path) : null);
+            return _password ?? _cluster.Auth?.Password ?? "";
+        }
+    }
+
+    /// <summary>Reloads the TLS files. Returns an error message, or null if their contents are now in effect.</summary>
+    private string? ReloadTls(TlsConfiguration tls)
+    {
+        string? error = null;
+        var material = new TlsMaterial
+        {
+            Ca = ReadFile("ca_file", tls.CaFile, ref error),
+            Certificate = ReadFile("cert_file", tls.CertFile, ref error),
+            Key = ReadFile("key_file", tls.KeyFile, ref error),
+            ServerName = tls.ServerName,
+            InsecureSkipVerify = tls.InsecureSkipVerify,
+        };
+        if (error is not null || material == _tls?.Material)
+        {
+            return error;
+        }
+
+        (var reloaded, error) = TlsCredentials.Create(material);
+        if (reloaded is not null)
+        {
+            (_tls, _version) = (reloaded, _version + 1);
+            Log.TlsReloaded(_logger, _cluster.Name);
+        }
+
+        return error;
+    }
+
+    private string? ReloadPassword(string path)
+    {
+        string? readError = null;
+        var (password, parseError) = ReadFile("password_file", path, ref readError) is { } file
+            ? AuthConfiguration.ParsePasswordFile(file.Text) : default;
+        if (password is not null && password != _password)
+        {
+            (_password, _version) = (password, _version + 1);
+            Log.PasswordReloaded(_logger, _cluster.Name);
+        }
+
+        return parseError is null ? readError : $"password_file {path}: {parseError}";
+    }
+
+    /// <param name="error">Receives the error for the first file that cannot be read.</param>
+    private static PemFile? ReadFile(string setting, string? path, ref string? error)
+    {
+        try
+        {
+            return path is null ? null : new PemFile(path, RegularFile.ReadAllText(path));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            error ??= $"{setting} {path}: {RegularFile.DescribeError(e)}";
+            return null;
+        }
+    }
+
+    private string? LogErrorChange(string? previousError, string? error)
+    {
+        if (error is null && previousError is not null)
+        {
+            Log.FilesValidAgain(_logger, _cluster.Name);
+        }
+        else if (error is not null && error != previousError)
+        {
+            Log.ReloadFailed(_logger, _cluster.Name, error);
+        }
+
+        return error;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(130, LogLevel.Warning, "credential reload failed; keeping the previous credentials")]
+        public static partial void ReloadFailed(ILogger logger, string cluster, string objection);
+
+        [LoggerMessage(131, LogLevel.Information, "credential files are valid again")]
+        public static partial void FilesValidAgain(ILogger logger, string cluster);
+
+        [LoggerMessage(132, LogLevel.Information, "TLS files changed; replacing connections")]
+        public static partial void TlsReloaded(ILogger logger, string cluster);
+
+        [LoggerMessage(133, LogLevel.Information, "password file changed; using it for the next authentication")]
+        public static partial void PasswordReloaded(ILogger logger, string cluster);
+    }
+}

@@ -1,0 +1,92 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Common.Certificates;
+
+namespace EtcdProbeExporter.Etcd.Connection;
+
+/// <summary>
+/// Validates a server certificate with the same rules as Go clients, and produces errors that identify the certificate. Unlike Go, .NET
+/// falls back to the common name if the certificate has no subject alternative name.
+/// </summary>
+/// <param name="host">The host name or IP address that the certificate must match.</param>
+/// <param name="caFile">The path of the CA file, or null if the system trust store is used.</param>
+internal sealed class ServerCertificateValidator(string host, string? caFile, TrustAnchors anchors)
+{
+    public const string NoAlternativeName = "the certificate has no subject alternative name; Go clients such as etcdctl also reject it";
+
+    private const string SubjectAlternativeNameOid = "2.5.29.17";
+
+    private const int MaxNameLength = 60; // The limit is low because one message contains several names.
+
+    private const int MaxListedNames = 3;
+
+    /// <summary>
+    /// Returns true, or throws <see cref="AuthenticationException"/> with the reason. The handshake preserves only the exception message.
+    /// </summary>
+    public bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    {
+        var serverCertificate = certificate as X509Certificate2;
+        errors = anchors.IsAnchored(chain) ? errors & ~SslPolicyErrors.RemoteCertificateChainErrors : errors;
+        if (errors is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateNameMismatch
+            && serverCertificate is not null && !serverCertificate.Extensions.Any(e => e.Oid?.Value == SubjectAlternativeNameOid))
+        {
+            // Go has rejected these certificates since 1.15: "relies on legacy Common Name field" (crypto/x509 verify.go).
+            throw new CertificateRejectedException(NoAlternativeName, ConnectionProblem.CertificateNameMismatch);
+        }
+
+        return errors == SslPolicyErrors.None
+            ? true
+            : throw (serverCertificate is null
+                ? new CertificateRejectedException("the server did not present a certificate", null)
+                : CreateRejection(serverCertificate, chain, errors));
+    }
+
+    private CertificateRejectedException CreateRejection(X509Certificate2 serverCertificate, X509Chain? chain, SslPolicyErrors errors)
+    {
+        foreach (var element in chain?.ChainElements ?? Enumerable.Empty<X509ChainElement>())
+        {
+            if (element.ChainElementStatus.Any(s => s.Status.HasFlag(X509ChainStatusFlags.NotTimeValid)))
+            {
+                var certificate = element.Certificate;
+                return new CertificateRejectedException(
+                    $"certificate {FormatName(certificate.Subject)} (issuer {FormatName(certificate.Issuer)}) has expired or is not yet valid (valid from {FormatTime(certificate.NotBefore)} to {FormatTime(certificate.NotAfter)})",
+                    ConnectionProblem.CertificateExpired);
+            }
+        }
+
+        if (errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors))
+        {
+            var statuses = chain?.ChainStatus.Select(s => s.Status).Distinct().ToList() ?? [];
+            return new CertificateRejectedException(
+                statuses.TrueForAll(s => s is X509ChainStatusFlags.PartialChain or X509ChainStatusFlags.UntrustedRoot)
+                ? $"server certificate signed by unknown authority: {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}, valid until {FormatTime(serverCertificate.NotAfter)}) does not chain to a CA in {caFile ?? "the system trust store"}. "
+                    + "Set the CA with --cacert or ca_file"
+                : $"server certificate {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}) is invalid: {string.Join(", ", statuses)}",
+                ConnectionProblem.CertificateUntrusted);
+        }
+
+        return new CertificateRejectedException(
+            $"server certificate {FormatName(serverCertificate.Subject)} is valid for {FormatAlternativeNames(serverCertificate)}, not {host}",
+            ConnectionProblem.CertificateNameMismatch);
+    }
+
+    private static string FormatAlternativeNames(X509Certificate2 serverCertificate)
+    {
+        var names = serverCertificate.Extensions.OfType<X509SubjectAlternativeNameExtension>()
+            .SelectMany(e => e.EnumerateDnsNames().Concat(e.EnumerateIPAddresses().Select(ip => ip.ToString()))).ToList();
+        var listed = string.Join(", ", names.Take(MaxListedNames).Select(n => UntrustedText.Sanitize(n, MaxNameLength)));
+        return names.Count == 0 ? "no host names" : names.Count > MaxListedNames
+            ? $"{listed} and {names.Count - MaxListedNames} more" : listed;
+    }
+
+    private static string FormatName(string subject) => UntrustedText.Sanitize(subject, MaxNameLength);
+
+    private static string FormatTime(DateTime at) => at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm 'UTC'");
+}
+
+/// <summary>Thrown when the exporter rejects the server certificate.</summary>
+internal sealed class CertificateRejectedException(string message, ConnectionProblem? problem) : AuthenticationException(message)
+{
+    public ConnectionProblem? Problem { get; } = problem;
+}

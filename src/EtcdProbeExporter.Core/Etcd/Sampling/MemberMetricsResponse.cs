@@ -1,0 +1,126 @@
+using System.Net.Http.Headers;
+using System.Net.Security;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Etcd.Sampling;
+
+/// <summary>
+/// A response from a member's metrics endpoint whose headers have been received and whose body has not been read. Each fetch opens a new
+/// connection. Four handshakes per minute are negligible, and renewed certificates take effect immediately.
+/// </summary>
+internal sealed class MemberMetricsResponse : IDisposable
+{
+    /// <summary>
+    /// The maximum body size, in bytes. etcd's metrics are about 200 kB, so a response about 100 times that size is not from etcd.
+    /// </summary>
+    public const int MaxBodySize = 16 * 1024 * 1024;
+
+    private const int MaxContentTypeLength = 256;
+
+    private readonly HttpClient _http;
+    private readonly HttpResponseMessage _response;
+
+    private MemberMetricsResponse(HttpResponseMessage response, Stream body, HttpClient http)
+    {
+        (_response, Body, _http) = (response, body, http);
+        var headers = response.Content.Headers;
+        (ContentType, Length) = (SanitizeContentType(headers.ContentType), headers.ContentLength);
+        var encoding = string.Join(',', headers.ContentEncoding);
+        ContentEncoding = encoding.Length > 0 ? "gzip" : null;
+        Error = (int)response.StatusCode != StatusCodes.Status200OK ? $"returned HTTP {(int)response.StatusCode} for the metrics request"
+            : encoding is not ("" or "gzip") ? "returned an unexpected Content-Encoding"
+            : Length > MaxBodySize ? $"returned a metrics response of {Length} bytes (the limit is {MaxBodySize})"
+            : null;
+    }
+
+    /// <summary>The reason why the response cannot be forwarded, or null if it is valid.</summary>
+    public string? Error { get; }
+
+    public string ContentType { get; }
+
+    /// <summary>Whether the body is uncompressed text, rather than protobuf.</summary>
+    public bool IsText => ContentEncoding is null && !ContentType.StartsWith("application/vnd", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The encoding to forward, or null if there is none. gzip is never requested, but a member may still send it.</summary>
+    public string? ContentEncoding { get; }
+
+    /// <summary>The content length, or null if the member did not send one.</summary>
+    public long? Length { get; }
+
+    public Stream Body { get; }
+
+    public Instant RequestedAt { get; private init; }
+
+    /// <inheritdoc cref="MemberMetricsSample.RespondedAt"/>
+    public Instant RespondedAt { get; private init; }
+
+    private DateTimeOffset RespondedAtUtc { get; init; }
+
+    /// <summary>Connecting takes up to three round trips, which would make a distant member look busy.</summary>
+    private Instant ConnectedAt { get; init; }
+
+    /// <summary>Returns the sample that the parser read from the body, or null if the body did not contain etcd's metrics.</summary>
+    public MemberMetricsSample? CreateSample(MemberMetricsParser parser) =>
+        parser.Build(RequestedAt) is { } sample
+            ? sample with
+            {
+                RespondedAt = RespondedAt,
+                ResponseTime = RespondedAt - ConnectedAt,
+                Uptime = RespondedAtUtc.ToUnixTimeSeconds() - sample.StartTimeSeconds is > 0 and var age ? TimeSpan.FromSeconds(age) : null,
+            }
+            : null;
+
+    /// <param name="cluster">Provides the metrics URL of the members and the TLS credentials for https.</param>
+    /// <param name="accept">The value of the Accept header, or an empty string to accept any format.</param>
+    public static async Task<MemberMetricsResponse> FetchAsync(
+        ClusterContext cluster, EndpointAddress endpoint, string accept, CancellationToken cancellationToken)
+    {
+        var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
+        var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.CreateClientOptions(url.Host) : null;
+        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
+        var requestedAt = cluster.Time.Now();
+        var (connectedAt, socket) = (requestedAt, MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint));
+        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan, socket, () => connectedAt = cluster.Time.Now());
+        HttpResponseMessage? response = null;
+        try
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, url);
+            if (accept.Length > 0)
+            {
+                request.Headers.TryAddWithoutValidation("Accept", accept);
+            }
+
+            response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+            return new MemberMetricsResponse(response, await response.Content.ReadAsStreamAsync(cancellationToken), http)
+            {
+                RequestedAt = requestedAt,
+                ConnectedAt = connectedAt,
+                RespondedAt = cluster.Time.Now(),
+                RespondedAtUtc = cluster.Time.GetUtcNow(),
+            };
+        }
+        catch
+        {
+            response?.Dispose();
+            http.Dispose();
+            throw;
+        }
+    }
+
+    public void Dispose()
+    {
+        _response.Dispose();
+        _http.Dispose();
+    }
+
+    /// <summary>
+    /// Allows only metrics content types. With any other type, a browser could render the response as one of the exporter's pages.
+    /// </summary>
+    private static string SanitizeContentType(MediaTypeHeaderValue? contentType) =>
+        contentType?.MediaType?.ToLowerInvariant() is "text/plain" or "application/openmetrics-text" or "application/vnd.google.protobuf"
+        && contentType.ToString() is { Length: <= MaxContentTypeLength } text
+            ? text
+            : "text/plain; charset=utf-8";
+}

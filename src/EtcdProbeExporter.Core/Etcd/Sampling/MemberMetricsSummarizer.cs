@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+
+namespace EtcdProbeExporter.Etcd.Sampling;
+
+/// <summary>Turns the samples of one process into a <see cref="MemberMetricsSummary"/>.</summary>
+internal static class MemberMetricsSummarizer
+{
+    /// <summary>The shortest time that counts as recent. It covers two probe intervals, so an idle member has written in it.</summary>
+    private static readonly TimeSpan RecentWindow = TimeSpan.FromSeconds(10);
+
+    /// <summary>Until a process has run this long, its startup dominates the averages.</summary>
+    private static readonly TimeSpan MinUptime = TimeSpan.FromSeconds(30);
+
+    /// <param name="samples">At least one sample, oldest first.</param>
+    public static MemberMetricsSummary Summarize(ImmutableArray<MemberMetricsSample> samples)
+    {
+        var (first, last) = (samples[0], samples[^1]);
+        var summary = new MemberMetricsSummary
+        {
+            SampledAt = last.RequestedAt,
+            Window = last.RequestedAt - first.RequestedAt,
+            ResponseTime = samples.TakeLast(3).Select(sample => sample.ResponseTime).Order().ElementAt(samples.Length < 3 ? 0 : 1),
+            LatestResponseTime = last.ResponseTime,
+            Keys = last.Keys,
+            CompactRevision = last.CompactRevision,
+            UsualPeerRoundTrip = last.PeerRoundTrips.Max(peer => peer.Latency.Usual),
+            PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
+            ResidentMemoryBytes = last.ResidentMemoryBytes,
+            OpenFiles = last.OpenFiles,
+            MaxOpenFiles = last.MaxOpenFiles,
+            DbSizeBytes = last.DbSizeBytes,
+            QuotaBytes = last.QuotaBytes,
+        };
+        if (summary.Window == TimeSpan.Zero)
+        {
+            return summary;
+        }
+
+        var seconds = summary.Window.TotalSeconds;
+        return summary with
+        {
+            WalFsync = Subtract(last.WalFsync, first.WalFsync),
+            BackendCommit = Subtract(last.BackendCommit, first.BackendCommit),
+            RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
+            RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
+            TimeSinceFsync = last.WalFsyncs > first.WalFsyncs
+                ? last.RequestedAt - samples.First(sample => sample.WalFsyncs >= last.WalFsyncs).RequestedAt
+                : null,
+            RecentActivity = GetActivity(samples.LastOrDefault(s => last.RequestedAt - s.RequestedAt >= RecentWindow) ?? first, last),
+            UsualActivity = GetUsualActivity(samples),
+            PeerDisconnects = (long?)Increase(static sample => sample.PeerDisconnects),
+            PeerReceivedBytesPerSecond = last.ReceivedFromPeers.Count == 0 ? null
+                : Increase(static sample => sample.ReceivedFromPeers.Values.Sum()) / seconds,
+            CpuCores = Increase(static sample => sample.CpuSeconds) / seconds,
+            MeanGcPause = Increase(static sample => sample.GcPauses) is >= 1 and var pauses
+                && Increase(static sample => sample.GcPauseSeconds) is { } paused && paused <= seconds * pauses
+                    ? TimeSpan.FromSeconds(paused / pauses)
+                    : null,
+
+            // This metric is the commit index. It is 0 while the member starts, and then jumps to the index in the WAL.
+            WritesPerSecond = first.CommittedProposals > 0 ? Increase(static sample => sample.CommittedProposals) / seconds : null,
+            LeaderChanges = (long?)Increase(static sample => sample.LeaderChanges),
+            LateHeartbeats = (long?)Increase(static sample => sample.LateHeartbeats),
+            SnapshotSendFailures = (long?)Increase(static sample => sample.SnapshotSendFailures),
+            SlowWatchers = samples.Min(sample => sample.SlowWatchers),
+            PendingWatchEvents = samples.Min(sample => sample.PendingWatchEvents),
+        };
+
+        double? Increase(Func<MemberMetricsSample, double?> counter) => counter(last) - counter(first) is >= 0 and var added ? added : null;
+    }
+
+    private static ClientActivity? GetActivity(MemberMetricsSample from, MemberMetricsSample to) =>
+        from.Activity is { } earlier && to.RequestedAt > from.RequestedAt
+            ? to.Activity?.GetRatesSince(earlier, to.RequestedAt - from.RequestedAt)
+            : null;
+
+    private static ClientActivity? GetUsualActivity(ImmutableArray<MemberMetricsSample> samples)
+    {
+        var sinceStart = samples[0].Uptime is { } uptime && uptime >= MinUptime
+            ? samples[0].Activity?.GetRatesSince(ClientActivity.Zero, uptime)
+            : null;
+        return samples.Zip(samples.Skip(1).SkipLast(1), GetActivity).Append(sinceStart).MinBy(activity => activity?.CpuSeconds);
+    }
+
+    private static LatencyHistogram? Subtract(LatencyHistogram? later, LatencyHistogram? earlier) =>
+        earlier is null ? null : later?.Since(earlier);
+
+    private static PeerRoundTrip GetRoundTripSince(MemberMetricsSample first, PeerRoundTrip peer)
+    {
+        // etcd creates a peer's series with the first observation.
+        var earlier = first.PeerRoundTrips.FirstOrDefault(other => other.PeerId == peer.PeerId)?.Latency ?? LatencyHistogram.EmptyPeer;
+        return peer.Latency.Since(earlier) is { Count: > 0 } added ? new PeerRoundTrip(peer.PeerId, added) : peer;
+    }
+
+    /// <summary>Returns the observations of the last <see cref="RecentWindow"/>, or of as much longer as it takes to have one.</summary>
+    private static LatencyHistogram? GetRecent(
+        ImmutableArray<MemberMetricsSample> samples, Func<MemberMetricsSample, LatencyHistogram?> getHistogram)
+    {
+        var (last, count) = (samples[^1], getHistogram(samples[^1])?.Count);
+        var start = samples.LastOrDefault(s => last.RequestedAt - s.RequestedAt >= RecentWindow && getHistogram(s)?.Count < count);
+        return Subtract(getHistogram(last), getHistogram(start ?? samples[0]));
+    }
+}

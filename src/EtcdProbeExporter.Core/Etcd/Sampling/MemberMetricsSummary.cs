@@ -1,0 +1,103 @@
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Etcd.Sampling;
+
+/// <summary>
+/// A member's own measurements over about the last minute, computed from its <see cref="MemberMetricsHistory"/>. A value is null if the
+/// member's release lacks the metric. Rates, counts and latencies are also null until there are two samples.
+/// </summary>
+internal sealed record MemberMetricsSummary
+{
+    /// <summary>The time of the latest sample, on the monotonic clock.</summary>
+    public Instant SampledAt { get; init; }
+
+    /// <summary>The time that the rates, counts and latencies cover. It is zero if there is only one sample.</summary>
+    public TimeSpan Window { get; init; }
+
+    /// <summary>The WAL fsyncs that completed in the window. An fsync that is still running appears in no metric.</summary>
+    public LatencyHistogram? WalFsync { get; init; }
+
+    public LatencyHistogram? BackendCommit { get; init; }
+
+    /// <summary>The part of <see cref="WalFsync"/> from the last few seconds in which any fsync completed.</summary>
+    public LatencyHistogram? RecentWalFsync { get; init; }
+
+    /// <summary>The part of <see cref="BackendCommit"/> from the last few seconds in which any commit completed.</summary>
+    public LatencyHistogram? RecentBackendCommit { get; init; }
+
+    /// <summary>A lower bound of the time since the last fsync completed, or null if none did in the window.</summary>
+    public TimeSpan? TimeSinceFsync { get; init; }
+
+    /// <summary>The rates of the last few seconds.</summary>
+    public ClientActivity? RecentActivity { get; init; }
+
+    /// <summary>The rates at an earlier time: between two samples or since the process started, whichever used the least CPU.</summary>
+    public ClientActivity? UsualActivity { get; init; }
+
+    /// <summary>How often the member lost the connection to any peer.</summary>
+    public long? PeerDisconnects { get; init; }
+
+    /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
+    public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
+
+    /// <summary>The usual round-trip time to the most distant peer since the process started. A recent fault barely changes it.</summary>
+    public TimeSpan? UsualPeerRoundTrip { get; init; }
+
+    public double? PeerReceivedBytesPerSecond { get; init; }
+
+    /// <summary>The CPU seconds used per second.</summary>
+    public double? CpuCores { get; init; }
+
+    /// <summary>
+    /// The mean garbage collection pause, or null if there was none. A pause needs only CPU, so it grows when the process waits for CPU.
+    /// </summary>
+    public TimeSpan? MeanGcPause { get; init; }
+
+    /// <summary>The median response time of the last three metrics requests, which need neither the disk nor the peers.</summary>
+    public TimeSpan? ResponseTime { get; init; }
+
+    public TimeSpan? LatestResponseTime { get; init; }
+
+    public long? ResidentMemoryBytes { get; init; }
+
+    /// <summary>The raft proposals that the member saw committed per second.</summary>
+    public double? WritesPerSecond { get; init; }
+
+    public long? LeaderChanges { get; init; }
+
+    /// <summary>The heartbeats that the member sent late while it was the leader.</summary>
+    public long? LateHeartbeats { get; init; }
+
+    public long? SnapshotSendFailures { get; init; }
+
+    /// <summary>The lowest number of slow watchers in any sample of the window, which ignores watchers that only catch up.</summary>
+    public long? SlowWatchers { get; init; }
+
+    /// <summary>The lowest number of undelivered watch events in any sample of the window.</summary>
+    public long? PendingWatchEvents { get; init; }
+
+    public long? OpenFiles { get; init; }
+
+    public long? MaxOpenFiles { get; init; }
+
+    public long? DbSizeBytes { get; init; }
+
+    public long? Keys { get; init; }
+
+    /// <inheritdoc cref="MemberMetricsSample.CompactRevision"/>
+    public long? CompactRevision { get; init; }
+
+    /// <summary>The backend quota, or null if it is disabled.</summary>
+    public long? QuotaBytes { get; init; }
+
+    /// <summary>Returns only the values about limits, which stay relevant longer than rates and latencies.</summary>
+    public MemberMetricsSummary GetLimits() =>
+        new() { SampledAt = SampledAt, OpenFiles = OpenFiles, MaxOpenFiles = MaxOpenFiles, QuotaBytes = QuotaBytes };
+}
+
+/// <summary>The round-trip time from a member to one peer. It has at least one observation.</summary>
+/// <param name="IsSinceStart">
+/// Whether the latency covers the life of the process, because the window has no observation. etcd records a smoothed value only every 30
+/// seconds (etcd server/etcdserver/api/rafthttp/probing_status.go).
+/// </param>
+internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, bool IsSinceStart = false);

@@ -1,0 +1,93 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Health;
+
+/// <summary>
+/// The latest samples of the peer traffic that one member receives, oldest first. From outside, a hung process looks the same as a network
+/// path that drops all packets, but a restart fixes only the first. Peer traffic distinguishes the two.
+/// </summary>
+internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Samples)
+{
+    public static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(2);
+
+    private const int MaxSamples = 3;
+
+    /// <summary>Older samples are no evidence. In a large fleet, a fetch may wait several seconds for its turn.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// A member that is shutting down rejects clients before it disconnects from its peers, so traffic in this period is ignored.
+    /// </summary>
+    private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(4);
+
+    public RaftTiming Timing { get; init; } = RaftTiming.Default;
+
+    /// <summary>
+    /// Returns the member whose traffic shows whether the unresponsive members are alive, preferably the leader. Returns null if all
+    /// endpoints respond, or if no member does.
+    /// </summary>
+    public static EndpointSnapshot? FindReporter(IReadOnlyList<EndpointHealth> endpoints) => !endpoints.Any(e => e.Traits.HasNoResponse)
+        ? null
+        : endpoints.Select(e => e.Probes).Where(probes => probes is { Status: not null, Kind: EndpointKind.Member })
+            .MaxBy(probes => probes.Status!.ClaimsLeadership);
+
+    /// <summary>Selects the latest samples of the reporter. Returns null if they are outdated or the latest fetch failed.</summary>
+    public static PeerTrafficSamples? From(MemberMetricsHistory history, RaftTiming timing, Instant now) =>
+        history is { Error: null, Latest: { } latest } && now - latest.RequestedAt <= MaxAge
+            ? new([.. history.GetNewestFirst(GetSpacing(timing, latest.Status?.Leader ?? 0))
+                .TakeWhile(sample => sample.Status is not null).Take(MaxSamples).Reverse()
+                .Select(s => new PeerTrafficSample(s.RequestedAt, s.Status!.MemberId, s.Status.Leader, s.ReceivedFromPeers))])
+            {
+                Timing = timing,
+            }
+            : null;
+
+    /// <summary>
+    /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
+    /// </summary>
+    public bool? IsAlive(EndpointHealth endpoint)
+    {
+        var since = endpoint.EnteredAt + (endpoint.Traits.IsDisconnected ? ShutdownGracePeriod : TimeSpan.Zero);
+        if (endpoint.Probes.LastMemberId is not { } id)
+        {
+            return null;
+        }
+
+        // Two followers exchange no raft messages.
+        var usable = Samples.Reverse().TakeWhile(s => s.SampledAt >= since && (s.Leader == 0 || s.Leader == s.MemberId || s.Leader == id));
+        if (usable.ToList() is not [var last, .., var first])
+        {
+            return null;
+        }
+
+        var receivedBytes = last.ReceivedBytes.GetValueOrDefault(id);
+        if (receivedBytes > Samples[^2].ReceivedBytes.GetValueOrDefault(id))
+        {
+            return true;
+        }
+
+        var hasEarlierTraffic = receivedBytes > first.ReceivedBytes.GetValueOrDefault(id);
+
+        // Vote requests are sparse, so without a leader the peer must send nothing for two spacings. Samples may be slightly early.
+        var timeout = GetSpacing(Timing, last.Leader) * (last.Leader == 0 ? 1.8 : 0.9);
+        return hasEarlierTraffic || last.SampledAt - first.SampledAt < timeout ? null : false;
+    }
+
+    /// <summary>
+    /// Returns a time within which a running peer sends something. The leader and its followers exchange heartbeats. Without a leader,
+    /// members send only vote requests, each time their election timeout expires.
+    /// </summary>
+    private static TimeSpan GetSpacing(RaftTiming timing, ulong leader) =>
+        (leader == 0 ? timing.MaxElectionDelay : 2 * timing.MaxHeartbeatInterval).AtLeast(SampleInterval);
+}
+
+/// <summary>The bytes that a member has received from each peer (<c>etcd_network_peer_received_bytes_total</c>).</summary>
+/// <param name="SampledAt">When the metrics were requested, on the monotonic clock.</param>
+/// <param name="MemberId">The ID of the sampled member.</param>
+/// <param name="Leader">The leader that the sampled member reported at that time, or 0 if it reported none.</param>
+/// <param name="ReceivedBytes">The total bytes received, keyed by the member ID of the sender.</param>
+internal sealed record PeerTrafficSample(
+    Instant SampledAt, ulong MemberId, ulong Leader, IReadOnlyDictionary<ulong, double> ReceivedBytes);

@@ -1,0 +1,145 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Metrics;
+
+/// <summary>
+/// Registers every metric that the exporter exposes, tracks the clusters that currently have series, and refreshes the values that are read
+/// at scrape time.
+/// </summary>
+internal sealed class MetricsCollector
+{
+    private readonly TimeProvider _time;
+    private readonly CpuThrottlingTracker _throttling;
+    private readonly SeriesSet<ProbeEvent> _schedulerLag;
+    private readonly SeriesSet<ExporterState> _exporter;
+    private readonly SeriesSet<TimeSpan?> _fsyncs;
+    private readonly SeriesSet<DiskSnapshot> _disk;
+    private readonly SeriesSet<ProcessState> _process;
+    private readonly Dictionary<string, ClusterInstruments> _clusters = new(StringComparer.Ordinal);
+    private readonly ProcessState _processState = new();
+    private readonly List<Action> _scrapeTimeUpdates = [];
+    private ExporterState _state;
+
+    /// <param name="build">The version and the source revision of this build.</param>
+    /// <param name="featureMetrics">The metrics that features add to those of the core.</param>
+    public MetricsCollector(
+        TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors, CpuThrottlingTracker throttling,
+        params IEnumerable<MetricDefinition> featureMetrics)
+    {
+        _time = time;
+        _throttling = throttling;
+        _state = new ExporterState(build, errors);
+        Registry = new MetricRegistry(time, featureMetrics);
+        _exporter = new(Registry.Register(ExporterMetrics.State));
+        _schedulerLag = new(Registry.Register(ExporterMetrics.Probes));
+        _fsyncs = new(Registry.Register(DiskMetrics.Fsyncs));
+        _disk = new(Registry.Register(DiskMetrics.State));
+        EndpointProbeFamilies = Registry.Register(EndpointMetrics.Probes);
+        EndpointStateFamilies = Registry.Register(EndpointMetrics.State, StatusMetrics.State);
+        EndpointInFlightFamilies = Registry.Register(EndpointMetrics.InFlight);
+        ClusterProbeFamilies = Registry.Register(ClusterMetrics.Probes);
+        ClusterStateFamilies = Registry.Register(ClusterMetrics.State);
+        _process = new(Registry.Register(ProcessMetrics.State));
+        _schedulerLag.Record(new ProbeEvent.ProbingStarted([]));
+    }
+
+    /// <summary>The core's metric definitions, in the order of docs/metrics.md.</summary>
+    private static IEnumerable<MetricDefinition> CoreDefinitions =>
+    [
+        .. ExporterMetrics.State.Definitions, .. ExporterMetrics.Probes.Definitions,
+        .. EndpointMetrics.Probes.Definitions, .. EndpointMetrics.InFlight.Definitions, .. EndpointMetrics.State.Definitions,
+        .. StatusMetrics.State.Definitions,
+        .. ClusterMetrics.Probes.Definitions, .. ClusterMetrics.State.Definitions,
+        .. DiskMetrics.Fsyncs.Definitions, .. DiskMetrics.State.Definitions,
+        .. ProcessMetrics.State.Definitions,
+    ];
+
+    public InternalErrorReporter Errors => _state.Errors;
+
+    public MetricRegistry Registry { get; }
+
+    public MetricFamilySet<ProbeEvent> EndpointProbeFamilies { get; }
+
+    public MetricFamilySet<EvaluatedEndpoint> EndpointStateFamilies { get; }
+
+    public MetricFamilySet<EvaluatedEndpoint> EndpointInFlightFamilies { get; }
+
+    public MetricFamilySet<ProbeEvent> ClusterProbeFamilies { get; }
+
+    public MetricFamilySet<ClusterState> ClusterStateFamilies { get; }
+
+    /// <summary>Returns the definitions of the core and the given features, in the order of docs/metrics.md.</summary>
+    public static IReadOnlyList<MetricDefinition> GetDefinitions(IReadOnlyList<MetricDefinition> featureMetrics) =>
+        [.. CoreDefinitions.SelectMany(core => featureMetrics.Where(feature => feature.After == core.Name).Prepend(core))];
+
+    /// <summary>Reads feature metrics from the source at each scrape. The constructor must have received their definitions.</summary>
+    public void Observe<T>(MetricTable<T> table, T source)
+    {
+        var series = new SeriesSet<T>(Registry.GetFamilies(table));
+        Registry.Updates.Post(() => _scrapeTimeUpdates.Add(() => series.Update(source)));
+    }
+
+    /// <summary>Exports the metrics of the disk probe, and reads its state at each scrape.</summary>
+    public void ObserveDisk(DiskProbe disk) => Registry.Updates.Post(() =>
+    {
+        _fsyncs.Record(null); // Creates the empty histogram.
+        _scrapeTimeUpdates.Add(() => _disk.Update(disk.Current));
+    });
+
+    /// <summary>Records whether an attempt to load the configuration succeeded.</summary>
+    public void RecordConfigLoad(bool succeeded) => Registry.Updates.Post(() =>
+        _state = _state with { LastLoadSucceeded = succeeded, ConfigLoadedAt = succeeded ? _time.GetUtcNow() : _state.ConfigLoadedAt });
+
+    /// <summary>Records the scheduler lag if the event is the start of a probe.</summary>
+    public void RecordSchedulerLag(ProbeEvent probeEvent) => _schedulerLag.Record(probeEvent);
+
+    /// <summary>Records <see cref="ExporterState.LoadRatio"/> for the configuration in effect.</summary>
+    public void RecordLoadRatio(double ratio) => Registry.Updates.Post(() => _state = _state with { LoadRatio = ratio });
+
+    public void RecordShard(ShardConfiguration shard) => Registry.Updates.Post(() => _state = _state with { Shard = shard });
+
+    public void RecordClusterCount(int count) => Registry.Updates.Post(() => _state = _state with { ClusterCount = count });
+
+    /// <summary>Records the fdatasync duration of a completed write of the disk probe.</summary>
+    public void RecordFsync(TimeSpan duration) => Registry.Updates.Post(() => _fsyncs.Record(duration));
+
+    /// <summary>
+    /// Starts exporting a cluster. An existing cluster with the same name is removed immediately, even if it has not been disposed yet,
+    /// because both would use the same series.
+    /// </summary>
+    public void Add(string name, ClusterInstruments cluster)
+    {
+        if (_clusters.Remove(name, out var previous))
+        {
+            previous.Remove();
+        }
+
+        _clusters.Add(name, cluster);
+    }
+
+    public void Remove(string name, ClusterInstruments cluster)
+    {
+        if (_clusters.GetValueOrDefault(name) == cluster)
+        {
+            _clusters.Remove(name);
+            cluster.Remove();
+        }
+    }
+
+    /// <summary>Updates the values that are read at scrape time. An error in one cluster affects only the series of that cluster.</summary>
+    public void Refresh()
+    {
+        _exporter.Update(_state with { ThrottledDuration = _throttling.Sample() });
+        _scrapeTimeUpdates.ForEach(update => update());
+        _process.Update(_processState.Refresh());
+        foreach (var cluster in _clusters.Values)
+        {
+            cluster.Refresh();
+        }
+    }
+}

@@ -1,0 +1,187 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Monitoring;
+
+// The one-off check, which does in a few seconds what the running monitor does continuously.
+internal sealed partial class ClusterMonitor
+{
+    private const int MaxRechecks = 4;
+
+    /// <summary>How long the probes wait for the first samples. A hung member must not delay them by a whole fetch timeout.</summary>
+    private static readonly TimeSpan MaxFirstSampleWait = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>A shorter window gives no useful rates, and may end before the backend commits, which it does every 100 ms.</summary>
+    private static readonly TimeSpan MinCheckWindow = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan CheckSampleInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>How much longer a cluster is observed if something is slow.</summary>
+    private static readonly TimeSpan SlowCheckExtension = TimeSpan.FromSeconds(3);
+
+    /// <summary>No further probe round starts once a check has run for this long. It covers one fsync of a very slow disk.</summary>
+    private static readonly TimeSpan MaxObservation = TimeSpan.FromSeconds(10);
+
+    /// <summary>The pause before each further probe round, in which a running backend commit completes.</summary>
+    private static readonly TimeSpan CheckRoundDelay = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// Runs one probe round and evaluates it, as an alternative to <see cref="RunAsync"/>. The members' metrics are sampled before and
+    /// after the round. If something is slow, further rounds follow for a few seconds.
+    /// </summary>
+    public async Task<ClusterState> CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        _isSingleCheck = true;
+        var startedAt = _time.Now();
+        var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
+            .RunAsync(_backupProbe.CheckAsync, cancellationToken);
+        await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _prober.CheckAsync(onEndpointCompleted, cancellationToken));
+        if (await DiscoverAsync(Evaluate()) is { Count: > 0 } discovered)
+        {
+            await SampleAndProbeAsync(
+                [.. Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
+                () => Task.WhenAll(discovered.Select(e => _prober.CheckEndpointAsync(e, onEndpointCompleted, cancellationToken))));
+        }
+
+        await backupTask;
+        await CollectEvidenceAsync(cancellationToken);
+        await CompleteWindowAsync(cancellationToken);
+        await ObserveWhileSlowAsync(startedAt, cancellationToken);
+        return Latest;
+
+        async Task SampleAndProbeAsync(IReadOnlyList<EndpointSnapshot> endpoints, Func<Task> probeAsync)
+        {
+            await _sampler.WaitForTurnsAsync(endpoints.Count, cancellationToken);
+            var sampling = FetchAsync(endpoints, cancellationToken);
+            await Task.WhenAny(sampling, Task.Delay(MaxFirstSampleWait, _time, cancellationToken));
+            await EvaluateUntilCompleteAsync(probeAsync(), cancellationToken);
+            await sampling;
+        }
+    }
+
+    /// <summary>Compares the data hashes of all members. Call this after a probe round.</summary>
+    /// <returns>The updated state, and the number of members that returned a hash.</returns>
+    public async Task<(ClusterState State, int MemberCount)> CheckHashesAsync(CancellationToken cancellationToken)
+    {
+        var memberCount = await _hashProbe.CompareAsync(cancellationToken);
+        Evaluate();
+        return (Latest, memberCount);
+    }
+
+    /// <summary>
+    /// Evaluates and samples repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the
+    /// members' raft indexes from before then. The network delay of a slow put is estimated from the samples so far.
+    /// </summary>
+    private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
+    {
+        var (sampling, sampledAt) = (Task.CompletedTask, _time.Now());
+        while (await Task.WhenAny(probing, Task.Delay(RecheckDelay, _time, cancellationToken)) != probing)
+        {
+            Evaluate();
+            if (sampling.IsCompleted && _time.Now() - sampledAt >= CheckSampleInterval)
+            {
+                await sampling;
+                (sampling, sampledAt) = (WaitAndFetchAsync(GetMembersToSample(), cancellationToken), _time.Now());
+            }
+        }
+
+        await Task.WhenAll(probing, sampling);
+    }
+
+    /// <summary>
+    /// Makes the follow-up requests that explain a probe round. An anomaly is rechecked a few times to distinguish a stale leader from an
+    /// election in progress.
+    /// </summary>
+    private async Task CollectEvidenceAsync(CancellationToken cancellationToken)
+    {
+        var state = Evaluate();
+        var handshakes = Task.WhenAll(_peerPortProbe.GetDueEndpoints(state).Where(e => e.State == EndpointState.Unresponsive).Select(e =>
+            CreateSamplingBoundary(e.Probes).RunAsync(token => _peerPortProbe.ProbeAsync(e.Probes, state.View, token), cancellationToken)));
+        for (var recheck = 0; recheck < MaxRechecks && _evaluator.NeedsStatusRefresh; recheck++)
+        {
+            await RecheckAsync(cancellationToken);
+        }
+
+        // A stall needs two samples, and two more if the member loses its leader in between.
+        for (var round = 0; round < MaxRechecks && _sampler.GetDueEvidence(Latest) is { Count: > 0 } due; round++)
+        {
+            await SampleAsync(due, cancellationToken);
+            if (Latest.Probes.Endpoints.Any(e => e.Storage?.NeedsMoreSamples == true))
+            {
+                await Task.Delay(StorageSamples.SecondSampleDelay, _time, cancellationToken);
+            }
+        }
+
+        await handshakes;
+
+        // The member metrics need a fresh status to confirm.
+        if (Evaluate().Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
+        {
+            await RecheckAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>Takes the sample that ends the window. A failed fetch is repeated only if the member may have been busy.</summary>
+    private async Task CompleteWindowAsync(CancellationToken cancellationToken)
+    {
+        var isSlow = Latest.Endpoints.Any(LooksSlow);
+        var members = GetMembersToSample().FindAll(e => GetHistory(e).Error is not { } error || (error.IsTimeout && isSlow));
+        if (members.Max(e => GetHistory(e).Samples.FirstOrDefault()?.RequestedAt) is { } startedAt)
+        {
+            await Task.Delay((startedAt + MinCheckWindow - _time.Now()).AtLeast(TimeSpan.Zero), _time, cancellationToken);
+        }
+
+        await SampleAsync(members, cancellationToken);
+
+        MemberMetricsHistory GetHistory(EndpointSnapshot endpoint) => _cluster.MemberMetrics.Get(endpoint.Address.Label);
+    }
+
+    /// <summary>
+    /// Repeats the probes and samples if something is slow. One slow put may be chance, and a very slow fsync is counted only when it
+    /// completes.
+    /// </summary>
+    private async Task ObserveWhileSlowAsync(Instant startedAt, CancellationToken cancellationToken)
+    {
+        var slowDeadline = _time.Now() + SlowCheckExtension;
+        while (_time.Now() - startedAt < MaxObservation
+            && ((_time.Now() < slowDeadline && Latest.Endpoints.Any(LooksSlow)) || IsWaitingForFsync(Latest)))
+        {
+            await Task.Delay(CheckRoundDelay, _time, cancellationToken);
+            var usable = Latest.Endpoints.Where(e => e.Traits.IsUsable).Select(e => e.Probes.Address);
+            await EvaluateUntilCompleteAsync(_prober.RepeatCheckAsync([.. usable], cancellationToken), cancellationToken);
+            await CollectEvidenceAsync(cancellationToken);
+            await SampleAsync(GetMembersToSample(), cancellationToken);
+        }
+    }
+
+    // The whole duration counts, because the network delay is estimated from reads that may have waited for a slow disk.
+    private static bool LooksSlow(EndpointHealth endpoint) => endpoint.Traits.IsUsable
+        && (SamplingPolicy.HasHighLatency(endpoint.Probes.Metrics) || endpoint.Probes.SlowPuts.DelayedCount > 1
+            || endpoint.Probes.Operations.Any(o => o.Last?.Duration >= SlowPutHistory.DelayedLatency));
+
+    /// <summary>Returns whether a stalled member has completed no fsync in a window that is shorter than two timeouts.</summary>
+    private bool IsWaitingForFsync(ClusterState state) => state.Endpoints.Any(e =>
+        e is { State: EndpointState.WriteStalled, Probes.Metrics: { WalFsync.Count: 0 } metrics }
+        && metrics.Window < 2 * _cluster.Probe.Timeout);
+
+    private List<EndpointSnapshot> GetMembersToSample() => [.. Latest.Endpoints.Where(_sampler.CanSample).Select(e => e.Probes)];
+
+    /// <summary>Samples the endpoints as soon as the budget allows, and evaluates the result.</summary>
+    private async Task SampleAsync(List<EndpointSnapshot> endpoints, CancellationToken cancellationToken)
+    {
+        await WaitAndFetchAsync(endpoints, cancellationToken);
+        Evaluate();
+    }
+
+    private async Task WaitAndFetchAsync(List<EndpointSnapshot> endpoints, CancellationToken cancellationToken)
+    {
+        await _sampler.WaitForTurnsAsync(endpoints.Count, cancellationToken);
+        await FetchAsync(endpoints, cancellationToken);
+    }
+
+    private Task FetchAsync(IEnumerable<EndpointSnapshot> endpoints, CancellationToken cancellationToken) => Task.WhenAll(
+        endpoints.Select(e => CreateSamplingBoundary(e).RunAsync(token => _sampler.SampleAsync(e, token), cancellationToken)));
+}

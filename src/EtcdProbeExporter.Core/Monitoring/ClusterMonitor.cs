@@ -1,0 +1,232 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Files;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Monitoring;
+
+/// <summary>
+/// Connects probing to evaluation for one cluster. The probes (<see cref="ClusterProber"/>) run on their own schedules. Periodically, the
+/// monitor takes a snapshot of their results, evaluates it (<see cref="ClusterEvaluator"/>) and publishes the resulting
+/// <see cref="ClusterState"/>. Scrapes and the status page read that state and never wait for etcd.
+/// </summary>
+/// <remarks>
+/// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
+/// after every evaluation until the anomaly is gone.
+/// </remarks>
+internal sealed partial class ClusterMonitor : IDisposable
+{
+    /// <summary>
+    /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
+    /// giving each cluster its own time would use more CPU.
+    /// </summary>
+    private const int EvaluationPhaseCount = 40;
+
+    private static readonly TimeSpan RecheckDelay = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RecheckTimeout = TimeSpan.FromMilliseconds(500);
+
+    private readonly ClusterContext _cluster;
+    private readonly Action<ClusterState>? _onEvaluated;
+    private readonly Action? _onEvaluationFailed;
+    private readonly TimeProvider _time;
+    private readonly EvaluationTiming _timing;
+    private readonly ClusterProber _prober;
+    private readonly ClusterEvaluator _evaluator;
+    private readonly ClusterStateLogger _stateLogger;
+    private readonly MemberMetricsSampler _sampler;
+    private readonly PeerPortProbe _peerPortProbe;
+    private readonly HashProbe _hashProbe;
+    private readonly BackupProbe _backupProbe;
+    private readonly LoopGroup _loops;
+    private readonly MemberDiscovery? _discovery;
+    private readonly PauseGate _pauseGate;
+    private readonly SteadyStateGate _steadyStateGate;
+    private volatile ClusterState _latest;
+    private volatile bool _isFirstRoundComplete;
+    private bool _isSingleCheck;
+
+    /// <param name="onEvaluated">Called sequentially with each new state. The constructor makes the first call.</param>
+    /// <param name="observers">Receives all probe events.</param>
+    /// <param name="onEvaluationFailed">Called instead of <paramref name="onEvaluated"/> when an evaluation throws.</param>
+    public ClusterMonitor(
+        ClusterContext cluster, Action<ClusterState>? onEvaluated = null, ProbeObserver? observers = null,
+        Action? onEvaluationFailed = null)
+    {
+        _cluster = cluster;
+        _onEvaluated = onEvaluated;
+        _onEvaluationFailed = onEvaluationFailed;
+        _time = cluster.Time;
+        _timing = new EvaluationTiming(cluster.Probe);
+        _pauseGate = new PauseGate(_time, cluster.Pauses);
+        _steadyStateGate = new SteadyStateGate(cluster.Limits.SteadyEvaluations, cluster.Probe.Interval);
+        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft);
+        _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
+        _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
+        _sampler = new MemberMetricsSampler(cluster);
+        _peerPortProbe = new PeerPortProbe(cluster);
+        _hashProbe = new HashProbe(cluster, _prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
+        _backupProbe = new BackupProbe(cluster, FileGlob.Find);
+        _loops = new LoopGroup(_time);
+        _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
+        _latest = Evaluate(); // A state must be available before the first probe completes.
+    }
+
+    /// <summary>
+    /// Prepares to replace the monitor of the cluster's previous configuration. Its discovered endpoints are kept, because the configured
+    /// ones may be down. Call this before <see cref="RunAsync"/>.
+    /// </summary>
+    public void ContinueFrom(ClusterMonitor previous)
+    {
+        // A broken predecessor must not fail the reload, which applies to all clusters.
+        IReadOnlyList<EndpointAddress> retained = [];
+        _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
+            .Run(() => retained = _discovery?.SelectRetained(previous._prober.GetSnapshot().Endpoints) ?? []);
+        foreach (var address in retained)
+        {
+            _prober.AddDiscovered(address);
+        }
+
+        _hashProbe.ContinueFrom(previous._hashProbe);
+    }
+
+    /// <summary>Runs the probes and evaluations until canceled.</summary>
+    public Task RunAsync(CancellationToken cancellationToken)
+    {
+        var phase = Math.Floor(TickSchedule.ComputePhase($"{_cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
+        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), _prober.RunAsync);
+        ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Round, "evaluation"),
+            new(_timing.Interval, phase), RunEvaluationAsync, _time, _cluster.Pauses);
+        _backupProbe.AddLoops(_loops);
+        _hashProbe.AddLoops(_loops, phase);
+        return _loops.RunAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Whether every operation has completed its first tick, successfully or not. It stays true if a member is discovered later.
+    /// </summary>
+    public bool IsFirstRoundComplete => _isFirstRoundComplete;
+
+    public ClusterState Latest => _latest;
+
+    public void Dispose() => _prober.Dispose();
+
+    /// <summary>Runs one scheduled evaluation and starts any follow-up requests that it needs. Calls must not overlap.</summary>
+    internal async Task RunEvaluationAsync(CancellationToken cancellationToken)
+    {
+        var isOverdue = _pauseGate.HasSkippedLast;
+        if (_pauseGate.ShouldSkipEvaluation())
+        {
+            return;
+        }
+
+        var state = Evaluate(canSkip: !isOverdue && !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
+        var due = _sampler.GetDueSamples(state);
+        foreach (var (endpoint, _) in due)
+        {
+            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _sampler.SampleAsync(endpoint, token));
+        }
+
+        foreach (var probes in _peerPortProbe.GetDueEndpoints(state).Select(e => e.Probes))
+        {
+            _loops.AddOnce(CreateSamplingBoundary(probes), token => _peerPortProbe.ProbeAsync(probes, state.View, token));
+        }
+
+        if (_hashProbe.TryReserveComparison(state))
+        {
+            _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"), _hashProbe.RefreshAsync);
+        }
+
+        await _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
+
+        // The member metrics should have arrived by the time of the recheck.
+        if (_evaluator.NeedsStatusRefresh || due.Any(sample => sample.IsForStall))
+        {
+            await RecheckAsync(cancellationToken);
+        }
+    }
+
+    private async Task RecheckAsync(CancellationToken cancellationToken)
+    {
+        await Task.Delay(RecheckDelay, _time, cancellationToken);
+        await _prober.RefreshStatusAsync(RecheckTimeout, cancellationToken);
+        if (!_pauseGate.ShouldSkipEvaluation())
+        {
+            Evaluate();
+        }
+    }
+
+    private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
+        _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
+
+    /// <summary>Evaluates the latest probe results, publishes the state and then logs what changed.</summary>
+    /// <param name="canSkip">Whether the previous state may be returned instead. See <see cref="SteadyStateGate"/>.</param>
+    private ClusterState Evaluate(bool canSkip = false)
+    {
+        ClusterState state;
+        try
+        {
+            var snapshot = _prober.GetSnapshot();
+            if (canSkip && _steadyStateGate.ShouldSkipEvaluation(_latest, snapshot))
+            {
+                return _latest;
+            }
+
+            state = CreateState(snapshot);
+        }
+        catch
+        {
+            _isFirstRoundComplete = true; // One broken cluster must not keep the exporter from becoming ready.
+            _onEvaluationFailed?.Invoke();
+            throw;
+        }
+
+        // An exception in the subscriber or the logger must not stop the evaluations.
+        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _onEvaluated?.Invoke(state));
+        _latest = state;
+        _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
+        _cluster.CreateErrorBoundary(ExporterComponent.Round, "state logging").Run(() => _stateLogger.Write(state));
+        return state;
+    }
+
+    private ClusterState CreateState(ClusterSnapshot probes)
+    {
+        var now = _time.Now();
+        var snapshot = probes with { Endpoints = [.. probes.Endpoints.Select(e => _peerPortProbe.Attach(_sampler.Attach(e, now)))] };
+        var state = _sampler.Attach(_evaluator.Evaluate(snapshot, now), now) with
+        {
+            MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
+            CredentialErrors = _cluster.Credentials.Errors,
+            ThrottledRatio = _cluster.Pauses.Throttling.GetThrottledFraction(),
+            Backups = _backupProbe.States,
+            IsSingleCheck = _isSingleCheck,
+        };
+        return state with { HashComparison = _hashProbe.Update(state) };
+    }
+
+    /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>
+    private async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(ClusterState state)
+    {
+        if (_discovery?.Update(state.View, state.Probes.Endpoints) is not { } changes)
+        {
+            return [];
+        }
+
+        _stateLogger.Write(changes);
+        foreach (var address in changes.Removed)
+        {
+            await _prober.RemoveAsync(address);
+        }
+
+        foreach (var address in changes.Added)
+        {
+            _prober.AddDiscovered(address);
+        }
+
+        return changes.Added;
+    }
+}

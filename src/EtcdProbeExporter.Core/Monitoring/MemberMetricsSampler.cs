@@ -1,0 +1,228 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Monitoring;
+
+/// <summary>
+/// Fetches the members' own metrics into the cluster's <see cref="MemberMetricsStore"/>, and attaches what they show to each snapshot.
+/// Members serve their metrics in about 10 ms, and usually also when stalled (measured on etcd 3.4, 3.5 and 3.7).
+/// </summary>
+/// <remarks>
+/// <see cref="SamplingPolicy"/> decides when a member is due, and a relayed scrape counts as a sample. All clusters share one budget. A
+/// sample that a diagnosis waits for reserves its turn at once. The others first queue for their part of the budget. Only
+/// <see cref="SampleAsync"/> may run concurrently with an evaluation.
+/// </remarks>
+internal sealed class MemberMetricsSampler(ClusterContext cluster)
+{
+    /// <summary>
+    /// After a delete, a fetch can wait for two backend commits of two fsyncs each (etcd server/storage/mvcc/kvstore_txn.go, End).
+    /// </summary>
+    private const int MaxFsyncsPerFetch = 4;
+
+    /// <summary>How long frequent sampling continues after a degradation, to catch the last slow fsync and the recovery.</summary>
+    private static readonly TimeSpan DegradationHoldTime = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long the figures of a sample are shown. It allows for the longest routine interval and delay.</summary>
+    private static readonly TimeSpan SummaryLifetime = TimeSpan.FromMinutes(3);
+
+    /// <summary>How long the figures remain once fetches fail, and the age at which those of a member that is down expire.</summary>
+    private static readonly TimeSpan FailureGracePeriod = TimeSpan.FromSeconds(15);
+
+    private readonly Dictionary<string, Target> _targets = new(StringComparer.Ordinal);
+    private Instant? _lastDegradedAt;
+
+    /// <summary>Returns the endpoints to sample now, as far as the budget allows. Call <see cref="SampleAsync"/> for each.</summary>
+    public IReadOnlyList<DueSample> GetDueSamples(ClusterState state)
+    {
+        var (now, due) = (cluster.Time.Now(), new List<DueSample>());
+        _lastDegradedAt = SamplingPolicy.IsDegraded(state) ? now : _lastDegradedAt;
+        var isDegraded = now - _lastDegradedAt <= DegradationHoldTime;
+        var queue = isDegraded ? cluster.Limits.DegradedMetricsFetches : cluster.Limits.IdleMetricsFetches;
+        var reporter = PeerTrafficSamples.FindReporter(state.Endpoints);
+        foreach (var endpoint in state.Endpoints)
+        {
+            var (target, history) = (UpdateTarget(endpoint, now), cluster.MemberMetrics.Get(endpoint.Label));
+            if (!(history.LastRequestedAt >= target.LastFetchAt) && now - target.LastFetchAt < MetricLineReader.FetchTimeout)
+            {
+                continue; // The previous fetch is still running.
+            }
+
+            var isForStall = SamplingPolicy.IsDueForStall(target.Context, history, now);
+            var isEvidence = isForStall || SamplingPolicy.IsDueForProcess(target.Context, endpoint, target.HasListener, history, now)
+                || (ReferenceEquals(endpoint.Probes, reporter) && SamplingPolicy.IsDue(history, PeerTrafficSamples.SampleInterval, now));
+            var isRoutine = SamplingPolicy.CanSample(endpoint, target.HasListener)
+                && SamplingPolicy.IsDue(history, SamplingPolicy.GetRoutineInterval(history, isDegraded, cluster.Probe.Interval), now);
+            if ((isEvidence || (isRoutine && target.HasWaitedIn(queue, now)))
+                && now >= (target.TurnAt ??= cluster.Limits.MetricsFetches.Reserve(now)))
+            {
+                target.RecordFetch(now);
+                due.Add(new DueSample(endpoint.Probes, isForStall));
+            }
+        }
+
+        if (_targets.Count > state.Endpoints.Count)
+        {
+            _targets.Keys.Where(label => state.FindEndpoint(label) is null).ToList().ForEach(label => _targets.Remove(label));
+        }
+
+        return due;
+    }
+
+    /// <summary>
+    /// Returns only the endpoints whose metrics would explain a stalled or unresponsive member. The caller must wait for their turns.
+    /// </summary>
+    public List<EndpointSnapshot> GetDueEvidence(ClusterState state)
+    {
+        var now = cluster.Time.Now();
+        return
+        [
+            .. from endpoint in state.Endpoints
+               let target = UpdateTarget(endpoint, now)
+               let history = cluster.MemberMetrics.Get(endpoint.Label)
+               where SamplingPolicy.IsDueForStall(target.Context, history, now)
+                   || (target.Context.IsUnresponsive
+                       && SamplingPolicy.IsDueForProcess(target.Context, endpoint, target.HasListener, history, now))
+               select endpoint.Probes,
+        ];
+    }
+
+    /// <summary>Returns whether the endpoint is a single member that may serve its metrics.</summary>
+    public bool CanSample(EndpointHealth endpoint) => SamplingPolicy.CanSample(endpoint, HasListener(endpoint.Probes.Address));
+
+    /// <summary>Waits until the budget allows a number of fetches outside the schedule.</summary>
+    public Task WaitForTurnsAsync(int count, CancellationToken cancellationToken)
+    {
+        var (now, turnAt) = (cluster.Time.Now(), Instant.Origin);
+        for (var i = 0; i < count; i++)
+        {
+            turnAt = cluster.Limits.MetricsFetches.Reserve(now);
+        }
+
+        return turnAt > now ? Task.Delay(turnAt - now, cluster.Time, cancellationToken) : Task.CompletedTask;
+    }
+
+    public async Task SampleAsync(EndpointSnapshot endpoint, CancellationToken cancellationToken)
+    {
+        var (sample, error) = await MetricLineReader.FetchSampleAsync(cluster, endpoint.Address, cancellationToken);
+        if (sample is not null)
+        {
+            cluster.MemberMetrics.Add(endpoint.Address.Label, sample with { Status = endpoint.IsSingleMember ? endpoint.Status : null });
+        }
+        else if (error is not null)
+        {
+            cluster.MemberMetrics.Add(endpoint.Address.Label, error);
+        }
+    }
+
+    /// <summary>Returns the endpoint with its figures, and with the samples that are evidence about its current situation.</summary>
+    public EndpointSnapshot Attach(EndpointSnapshot endpoint, Instant now)
+    {
+        var history = cluster.MemberMetrics.Get(endpoint.Address.Label);
+        var target = _targets.GetValueOrDefault(endpoint.Address.Label);
+        var context = target?.Context ?? SamplingContext.None;
+        var (summary, error) = endpoint.IsSingleMember ? GetSummary(endpoint, history, target?.IsDown == true, now) : default;
+        return endpoint with
+        {
+            Metrics = summary,
+            MetricsError = error,
+            Storage = context.GetStorageSamples(endpoint, history),
+            Process = endpoint.Kind is EndpointKind.Member or null
+                ? context.GetProcessSample(endpoint, history, target?.HasListener == true)
+                : null,
+        };
+    }
+
+    /// <summary>Returns the state with the evidence that compares several members.</summary>
+    public ClusterState Attach(ClusterState state, Instant now) => state with
+    {
+        PeerTraffic = PeerTrafficSamples.FindReporter(state.Endpoints) is { } reporter
+            ? PeerTrafficSamples.From(cluster.MemberMetrics.Get(reporter.Address.Label), new RaftTiming(cluster.Probe.ElectionTimeout), now)
+            : null,
+        HealthyFsyncs = state.Endpoints.Any(IsDelayed) && HealthyFsyncWindow.FindVoters(state.View) is { } voters
+            ? HealthyFsyncWindow.From(voters.Select(cluster.MemberMetrics.Get))
+            : null,
+    };
+
+    private static bool IsDelayed(EndpointHealth endpoint) => endpoint.State is EndpointState.Slow or EndpointState.WriteStalled
+        || endpoint.Probes.SlowPuts.DelayedCount > 0;
+
+    private static (MemberMetricsSummary? Summary, MemberMetricsError? Error) GetSummary(
+        EndpointSnapshot endpoint, MemberMetricsHistory history, bool isDown, Instant now)
+    {
+        if (history.Latest is { MemberId: { } id } latest && endpoint.Status?.MemberId is { } expected && id != expected)
+        {
+            // A sample that was checked against a Status predates a replacement of the member, and the next sample corrects it.
+            return (null, latest.Status is null ? MemberMetricsError.ForOtherMember(latest) : history.Error);
+        }
+
+        if (history.Summary is not { } summary || now - summary.SampledAt > (isDown ? FailureGracePeriod : SummaryLifetime))
+        {
+            return (null, history.Error);
+        }
+
+        var failingFor = now - history.FailingSince;
+        if (!(failingFor > FailureGracePeriod))
+        {
+            return (summary, null);
+        }
+
+        // A very slow disk delays the metrics too, and its figures remain for that long. They no longer show that fsyncs complete.
+        // A member that is out of open files accepts no connection for its metrics either, so its limits are kept.
+        return history.Error is not { IsTimeout: true } ? (null, history.Error)
+            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99 ? (summary with { TimeSinceFsync = null }, null)
+            : (summary.GetLimits(), history.Error);
+    }
+
+    private Target UpdateTarget(EndpointHealth endpoint, Instant now)
+    {
+        if (!_targets.TryGetValue(endpoint.Label, out var target))
+        {
+            _targets[endpoint.Label] = target = new Target(HasListener(endpoint.Probes.Address));
+        }
+
+        target.Context = target.Context.Update(endpoint, now);
+        target.IsDown = !endpoint.IsResponding;
+        return target;
+    }
+
+    private bool HasListener(EndpointAddress address) =>
+        (address.MetricsUrl is not null || cluster.Configuration.MetricsUrl is not null)
+        && (address.Socket is not null || MetricsUrlTemplate.Resolve(cluster.Configuration, address).Port != address.Uri.Port);
+
+    /// <summary>The schedule of one endpoint.</summary>
+    private sealed class Target(bool hasListener)
+    {
+        private readonly Dictionary<Throttle, Instant> _places = [];
+
+        /// <summary>Whether the member serves its metrics on a port other than the client port.</summary>
+        public bool HasListener => hasListener;
+
+        public SamplingContext Context { get; set; } = SamplingContext.None;
+
+        public bool IsDown { get; set; }
+
+        public Instant? LastFetchAt { get; private set; }
+
+        /// <summary>The reserved turn. It outlives a recovery, so that a flapping member holds at most one.</summary>
+        public Instant? TurnAt { get; set; }
+
+        /// <summary>Joins the queue if necessary, and returns whether the wait is over.</summary>
+        public bool HasWaitedIn(Throttle queue, Instant now) =>
+            now >= (_places.TryGetValue(queue, out var place) ? place : _places[queue] = queue.Reserve(now));
+
+        public void RecordFetch(Instant now)
+        {
+            (LastFetchAt, TurnAt) = (now, null);
+            _places.Clear();
+        }
+    }
+}
+
+/// <summary>An endpoint whose metrics should be fetched now.</summary>
+/// <param name="IsForStall">Whether the sample may locate a stall, so that the cluster should be evaluated again soon.</param>
+internal readonly record struct DueSample(EndpointSnapshot Endpoint, bool IsForStall);

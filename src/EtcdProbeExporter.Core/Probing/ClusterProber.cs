@@ -1,0 +1,206 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>
+/// Runs all probes of one configured cluster: an <see cref="EndpointProber"/> for each endpoint, and the cluster probe
+/// (<see cref="FailoverProber"/>). Results are published as <see cref="ProbeEvent"/>s and can be read at any time as a
+/// <see cref="ClusterSnapshot"/>.
+/// </summary>
+/// <remarks>Endpoints can be added and removed while the probes run, but only by one thread at a time.</remarks>
+internal sealed class ClusterProber : IDisposable
+{
+    /// <summary>
+    /// How often credential files are checked for changes, short enough that an operator need not wait for a renewal to take effect.
+    /// <see cref="RotatingConnection"/> then replaces the connections.
+    /// </summary>
+    private static readonly TimeSpan CredentialsRefreshInterval = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>How long a snapshot is current. Evaluations take a new one at least every three seconds.</summary>
+    private static readonly TimeSpan SnapshotLifetime = TimeSpan.FromSeconds(15);
+
+    private readonly ClusterContext _cluster;
+    private readonly TimeProvider _time;
+    private readonly ProbeObserver _observer;
+    private readonly ProbeTimetable _timetable;
+    private readonly StartBarrier _startBarrier;
+    private readonly FailoverProber _clusterProbe;
+    private readonly LoopGroup _loops;
+    private readonly ResultExpiry _snapshotExpiry;
+    private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
+    private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
+    private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
+    private Instant? _checkEndedAt; // When the probes of a one-off check last completed, on the unpaused clock.
+
+    public ClusterProber(ClusterContext cluster, ProbeObserver observers)
+    {
+        _cluster = cluster;
+        _observer = observers;
+        _time = cluster.Time;
+        var configuredCount = cluster.Configuration.Endpoints.Count;
+        _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
+        _startBarrier = new StartBarrier(configuredCount, _time);
+        _loops = new LoopGroup(_time);
+        _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
+        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
+        foreach (var address in cluster.Configuration.Endpoints)
+        {
+            StartEndpoint(address, EndpointSource.Configured);
+        }
+
+        _loops.Add(
+            cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), token => _clusterProbe.RunAsync(_startBarrier, token));
+        _loops.AddRecurring(
+            cluster.CreateErrorBoundary(ExporterComponent.Link, "credential reload"),
+            RefreshCredentialsAsync,
+            CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
+    }
+
+    /// <summary>The endpoints that are currently probed.</summary>
+    public IEnumerable<EndpointContext> Endpoints => _endpoints.Select(e => e.Endpoint);
+
+    /// <summary>Runs the probes until canceled.</summary>
+    public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
+
+    /// <summary>Runs one probe round immediately, as an alternative to <see cref="RunAsync"/>.</summary>
+    /// <param name="onEndpointCompleted">Called for each endpoint when its probes have completed.</param>
+    public async Task CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        var endpoints = _endpoints;
+        var statusTasks = endpoints.ToDictionary(e => e, e => e.CheckStatusAsync(cancellationToken));
+        await WaitForStatusAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
+        await Task.WhenAll([
+            .. endpoints.Select(e => CompleteCheckAsync(e, statusTasks[e], onEndpointCompleted, cancellationToken)),
+            _clusterProbe.CheckAsync(cancellationToken)]);
+
+        // The round overlapped an election and the endpoint probes have since succeeded on a retry, so retry the cluster probe too.
+        if (_clusterProbe.GetSnapshots().Any(o => o.Last is { Succeeded: false }) && GetSnapshot().IsWritable == true)
+        {
+            await _clusterProbe.CheckAsync(cancellationToken);
+        }
+
+        _checkEndedAt = _cluster.Pauses.GetUnpausedTime();
+    }
+
+    /// <summary>Repeats the probe round of a one-off check against some of the endpoints.</summary>
+    public async Task RepeatCheckAsync(IReadOnlyList<EndpointAddress> addresses, CancellationToken cancellationToken)
+    {
+        var probers = _endpoints.FindAll(e => addresses.Contains(e.Endpoint.Address));
+        await Task.WhenAll(probers.Select(e => e.RepeatCheckAsync(cancellationToken)));
+        _checkEndedAt = probers.Count > 0 ? _cluster.Pauses.GetUnpausedTime() : _checkEndedAt;
+    }
+
+    /// <summary>Runs one probe round against an endpoint that was discovered during the first round.</summary>
+    public async Task CheckEndpointAsync(
+        EndpointAddress address, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        if (_endpoints.Find(e => e.Endpoint.Address == address) is { } endpoint)
+        {
+            var statusTask = endpoint.CheckStatusAsync(cancellationToken);
+            await WaitForStatusAsync(statusTask, cancellationToken);
+            await CompleteCheckAsync(endpoint, statusTask, onEndpointCompleted, cancellationToken);
+        }
+    }
+
+    /// <summary>Starts probing a discovered endpoint and includes it in the cluster probe.</summary>
+    public void AddDiscovered(EndpointAddress address) => StartEndpoint(address, EndpointSource.Discovered);
+
+    /// <summary>Stops probing an endpoint and notifies the observers, which remove its series.</summary>
+    public async Task RemoveAsync(EndpointAddress address)
+    {
+        if (_endpoints.Find(e => e.Endpoint.Address == address) is { } prober)
+        {
+            _endpoints = [.. _endpoints.Where(e => e != prober)];
+            _endpointLoops.Remove(prober, out var loop);
+            await loop!.StopAsync();
+            _cluster.Identity.Remove(address.Label);
+            _cluster.MemberMetrics.Remove(address.Label);
+            _observer(address, new ProbeEvent.ProbingStopped());
+            prober.Dispose();
+        }
+    }
+
+    public ClusterSnapshot GetSnapshot()
+    {
+        var operations = _clusterProbe.GetSnapshots();
+
+        // The results of a one-off check do not age while it waits for samples.
+        var since = (_checkEndedAt ?? _cluster.Pauses.GetUnpausedTime()) - _cluster.Probe.Interval - _cluster.Probe.Timeout;
+        var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
+        var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
+        return new ClusterSnapshot
+        {
+            Name = _cluster.Name,
+            TakenAtUtc = _time.GetUtcNow(),
+            TakenAt = _time.Now(),
+            Expiry = _snapshotExpiry,
+            Endpoints = endpoints,
+            Operations = operations,
+            ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
+            IsWritable = IsWritable([.. puts], since, [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
+        };
+    }
+
+    /// <summary>
+    /// Requests the status of all members concurrently, outside the schedule. See <see cref="EndpointProber.RefreshStatusAsync"/>.
+    /// </summary>
+    public Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        Task.WhenAll(_endpoints.Select(e => e.RefreshStatusAsync(timeout, cancellationToken)));
+
+    public void Dispose() => _endpoints.ForEach(e => e.Dispose());
+
+    /// <summary>Computes <see cref="ClusterSnapshot.IsWritable"/>.</summary>
+    /// <param name="puts">The put probes of all endpoints and of the cluster.</param>
+    /// <param name="since">Successes before this time are ignored. It uses the clock of
+    /// <see cref="PauseDetector.GetUnpausedTime"/>.</param>
+    /// <param name="skipReasons">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
+    internal static bool? IsWritable(IReadOnlyList<OperationSnapshot> puts, Instant since, IReadOnlyList<SkipReason?> skipReasons)
+    {
+        if (puts.Any(p => p is { IsOverdue: false, LastSuccessAt: { } succeededAt } && succeededAt > since))
+        {
+            return true;
+        }
+
+        // During an alarm, every member rejects every write, even if no put has been attempted since it was raised. While the quota guard
+        // skips puts, the only puts that fail are those to members that are down. An old success with no later failure means that no put
+        // was attempted. A member that rejects the exporter may still serve other clients.
+        return skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null || p.LastSuccessAt is not null) ? false
+            : !skipReasons.Contains(SkipReason.QuotaGuard) && puts.Any(p => p.Last is { Succeeded: false, IsExporterSpecific: false })
+                ? false
+            : null;
+    }
+
+    // A member's status determines which other requests may be sent to it. The wait is short so that a hung member does not delay the other
+    // probes by a full timeout.
+    private Task<Task> WaitForStatusAsync(Task statusTasks, CancellationToken cancellationToken) =>
+        Task.WhenAny(statusTasks, Task.Delay(MaxStatusWait, _time, cancellationToken));
+
+    private static async Task CompleteCheckAsync(
+        EndpointProber prober, Task statusTask, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        await prober.CheckDataAsync(statusTask, cancellationToken);
+        onEndpointCompleted(prober.Endpoint.Address);
+    }
+
+    private void StartEndpoint(EndpointAddress address, EndpointSource source)
+    {
+        _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
+        _cluster.Identity.Add(address.Label);
+        _cluster.MemberMetrics.Register(address.Label);
+        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
+        _endpointLoops.Add(prober, _loops.Add(
+            _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
+        _endpoints = [.. _endpoints, prober];
+    }
+
+    private Task<TimeSpan> RefreshCredentialsAsync(CancellationToken cancellationToken)
+    {
+        _cluster.Credentials.Refresh();
+        return Task.FromResult(CredentialsRefreshInterval);
+    }
+}

@@ -1,0 +1,59 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>The state of one operation at one point in time.</summary>
+/// <param name="Last">
+/// The latest result, or null if no attempt has completed, the operation is held back or the result has expired.
+/// </param>
+/// <param name="LastSuccessAtUtc">The wall-clock time of the latest success, or null if there is none.</param>
+/// <param name="InFlightDuration">The age of the in-flight attempt, or zero if there is none.</param>
+internal sealed record OperationSnapshot(
+    ProbeOperation Operation, ProbeResult? Last, DateTimeOffset? LastSuccessAtUtc, TimeSpan InFlightDuration)
+{
+    /// <summary>
+    /// When the latest success ended, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>, so that its age excludes exporter
+    /// pauses. The wall-clock time is for display only, because the system time can change.
+    /// </summary>
+    public Instant? LastSuccessAt { get; init; }
+
+    /// <summary>
+    /// The number of attempts that have timed out since the latest success. Null if none has succeeded, or if one has since failed for
+    /// another reason.
+    /// </summary>
+    public int? TimeoutsSinceSuccess { get; init; }
+
+    /// <summary>Whether at least one tick has completed, successfully or not, or was deliberately skipped.</summary>
+    public bool IsFirstTickComplete { get => field || Last is not null; init; }
+
+    /// <summary>Whether the operation has neither completed nor been deliberately skipped for so long that its result expired.</summary>
+    public bool IsOverdue { get; init; }
+
+    /// <summary>
+    /// The current age of the in-flight attempt, rather than its age at snapshot time. Scrapes must use this live value, because an attempt
+    /// that completed after the latest evaluation would otherwise appear to be hung.
+    /// </summary>
+    public TimeSpan CurrentInFlightDuration => LiveState?.GetInFlightDuration() ?? InFlightDuration;
+
+    /// <summary>
+    /// The source of <see cref="CurrentInFlightDuration"/> and <see cref="RecentResults"/>, or null if the snapshot was not taken from a
+    /// running prober.
+    /// </summary>
+    public OperationState? LiveState { private get; init; }
+
+    /// <summary>
+    /// The current recent results, oldest first, up to <see cref="OperationState.MaxRecentResults"/>. They are copied on access instead of
+    /// at snapshot time, because most snapshots are never displayed.
+    /// </summary>
+    public IReadOnlyList<ProbeResult> RecentResults { get => LiveState?.GetRecentResults() ?? field; init; } = [];
+
+    /// <summary>
+    /// The recent ticks, oldest first, up to <see cref="OperationState.MaxRecentTicks"/>. This includes ticks that were skipped because an
+    /// attempt was still in flight.
+    /// </summary>
+    public IReadOnlyList<TickRecord> RecentTicks { get; init; } = [];
+
+    /// <summary>Which of the recent puts were slow. It is empty for other operations.</summary>
+    public SlowPutHistory SlowPuts { get; init; }
+}

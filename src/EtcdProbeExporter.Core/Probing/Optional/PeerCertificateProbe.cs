@@ -1,0 +1,100 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Probing.Optional;
+
+/// <summary>
+/// Fetches the certificate that a member presents on its peer port. Its expiry breaks the cluster, but clients never see it. The probe
+/// performs only a TLS handshake, and normally only once an hour, because etcd logs a rejected connection if it requires peer certificates.
+/// </summary>
+internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptionalProbe
+{
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinExpiredInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan UnknownMemberRetryInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxHandshakeTimeout = TimeSpan.FromSeconds(2);
+
+    private volatile CertificateValidity? _certificate; // Null if none has been fetched or peers do not verify certificates.
+    private ClusterMember? _self; // Kept while the member is down, because it cannot rejoin with an expired certificate.
+
+    public void AddLoops(LoopGroup loops) =>
+        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "peer port check"), CheckAsync);
+
+    public void AddResults(OptionalProbeResults results) => results.PeerPortCertificate = _certificate;
+
+    /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
+    public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
+    {
+        _self = endpoint.Member.MemberList.Members is { } members ? members.FirstOrDefault(m => m.Id == endpoint.Member.LastId) : _self;
+        if (endpoint.Kind != EndpointKind.Member || _self is not { } self)
+        {
+            return UnknownMemberRetryInterval;
+        }
+
+        if (FindHttpsUrl(self.PeerUrls) is not { } address)
+        {
+            _certificate = null;
+            return MaxInterval;
+        }
+
+        if (await FetchCertificateAsync(address, endpoint.Cluster, cancellationToken) is not { } certificate)
+        {
+            // The expiry of the known certificate still applies.
+            return _certificate is { } known ? GetNextCheckDelay(known).AtMost(RetryInterval) : MinInterval;
+        }
+
+        // etcd reuses its generated certificates after they expire and never verifies them, so their dates are irrelevant (etcd
+        // client/pkg/transport/listener.go: SelfCert, ClientConfig).
+        if (certificate.IsPeerAutoTls)
+        {
+            _certificate = null;
+            return MaxInterval;
+        }
+
+        _certificate = certificate;
+        return GetNextCheckDelay(certificate);
+    }
+
+    /// <summary>
+    /// Returns the delay until the next check. A certificate that is valid for only an hour is renewed within minutes, and its replacement
+    /// must be seen before the old expiry triggers an alert. An expired certificate is checked at the probe interval, because an operator
+    /// is waiting to see the renewal.
+    /// </summary>
+    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry, TimeSpan probeInterval) => (timeToExpiry / 10)
+        .AtLeast(MinInterval).AtMost(MaxInterval).AtMost(timeToExpiry.AtLeast(probeInterval).AtLeast(MinExpiredInterval));
+
+    private TimeSpan GetNextCheckDelay(CertificateValidity certificate) =>
+        GetNextCheckDelay(certificate.ChainNotAfter - endpoint.Cluster.Time.GetUtcNow(), endpoint.Cluster.Probe.Interval);
+
+    public static TimeSpan GetHandshakeTimeout(ClusterContext cluster) => cluster.Probe.Timeout.AtMost(MaxHandshakeTimeout);
+
+    public static Uri? FindHttpsUrl(IEnumerable<string> urls) => urls
+        .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address : null)
+        .FirstOrDefault(address => address?.Scheme == Uri.UriSchemeHttps);
+
+    /// <summary>Returns the certificate that the server presents, or null if it presents none or is unreachable.</summary>
+    public static async Task<CertificateValidity?> FetchCertificateAsync(
+        Uri address, ClusterContext cluster, CancellationToken cancellationToken)
+    {
+        CertificateValidity? certificate = null;
+        var timeout = GetHandshakeTimeout(cluster);
+        var dialer = new Dialer(address, cluster.Credentials.Tls, timeout, cluster.Time, attempt => certificate = attempt.Certificate)
+        {
+            Resolver = cluster.Resolver,
+        };
+        try
+        {
+            await using var connection = (await dialer.DialAsync(cancellationToken)).Stream;
+        }
+        catch (ConnectionEndedException)
+        {
+            // Peers may use a different CA than clients, so the certificate is reported even if validation failed.
+        }
+
+        return certificate;
+    }
+}

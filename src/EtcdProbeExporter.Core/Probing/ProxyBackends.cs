@@ -1,0 +1,33 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>
+/// Distinguishes a gRPC proxy with some unresponsive members from one that serves nothing. The proxy sends each request to the next member,
+/// even if that member is frozen. A few timeouts in a row are then expected and say nothing about the next request.
+/// </summary>
+internal static class ProxyBackends
+{
+    /// <summary>The number of consecutive timeouts after which an operation no longer shows that some member works.</summary>
+    private const int MaxTimeouts = 5;
+
+    /// <summary>Computes <see cref="EndpointSnapshot.HasWorkingBackend"/> for each endpoint.</summary>
+    /// <param name="clusterOperations">The cluster probe's operations, which count for a proxy if it is the only endpoint.</param>
+    /// <param name="since">
+    /// Unless some put or get has succeeded after this time, the whole cluster is failing and no proxy has a working backend. It uses the
+    /// clock of <see cref="PauseDetector.GetUnpausedTime"/>.
+    /// </param>
+    public static IReadOnlyList<EndpointSnapshot> Mark(
+        IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<OperationSnapshot> clusterOperations, Instant since) =>
+    [
+        .. endpoints.Select(e => e is { Kind: EndpointKind.Proxy, MemberListUnresponsiveSince: null }
+            && e.Operations.Concat(clusterOperations).Any(o => NeedsQuorum(o) && o.LastSuccessAt > since)
+            && e.Operations.Concat(endpoints.Count == 1 ? clusterOperations : [])
+                .Any(o => NeedsQuorum(o) && o is { Last: not null, TimeoutsSinceSuccess: < MaxTimeouts })
+            ? e with { HasWorkingBackend = true } : e),
+    ];
+
+    private static bool NeedsQuorum(OperationSnapshot operation) => operation.Operation is ProbeOperation.Put or ProbeOperation.Get;
+}

@@ -1,0 +1,228 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Microsoft.Win32.SafeHandles;
+
+namespace EtcdProbeExporter.Common.Files;
+
+/// <summary>
+/// An append-only file of lines that is rotated when it reaches a size limit. Each line is a single write(2) at the end of the file, so a
+/// crash can truncate only the last line. Several processes can share the file. It is reopened for every line because tools such as
+/// logrotate may move, delete or replace it. Methods throw <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/>.
+/// </summary>
+internal sealed class RotatingFile
+{
+    private const byte LineBreak = (byte)'\n';
+
+    // errno(3) values, which .NET reports in IOException.HResult.
+    private const int NoSpaceErrno = 28;
+    private const int ReadOnlyErrno = 30;
+    private const int QuotaExceededErrno = 122;
+
+    /// <summary>
+    /// A UTF-8 decoder that replaces invalid bytes with a control character, which JSON does not allow. A corrupt line then fails to parse,
+    /// like a truncated one, instead of being read with altered text.
+    /// </summary>
+    private static readonly Encoding CorruptionMarkingUtf8 = Encoding.GetEncoding(
+        "utf-8", EncoderFallback.ReplacementFallback, new DecoderReplacementFallback("\u0001"));
+
+    private readonly string _path;
+    private readonly long _maxFileSize;
+
+    /// <param name="path">The file, which is created if it does not exist. Its directory must exist.</param>
+    /// <param name="maxTotalSize">The maximum combined size of the file and its rotated copy, in bytes.</param>
+    public RotatingFile(string path, long maxTotalSize)
+    {
+        (_path, _maxFileSize) = (path, maxTotalSize / 2);
+        try
+        {
+            Open(path).Dispose();
+        }
+        catch (IOException e) when (e.HResult is NoSpaceErrno or ReadOnlyErrno or QuotaExceededErrno)
+        {
+            OpenError = e.Message; // These errors can be temporary, so every append tries again.
+        }
+    }
+
+    /// <summary>The error if the disk was full or read-only at construction, or null if the file could be opened.</summary>
+    public string? OpenError { get; }
+
+    /// <summary>Gets the path of the rotated file, which holds the older lines.</summary>
+    public static string GetRotatedPath(string path) => path + ".1";
+
+    /// <summary>Throws if the constructor would throw. If the check creates the file, it deletes the file again.</summary>
+    public static void CheckWritable(string path)
+    {
+        var isNew = !File.Exists(path);
+        _ = new RotatingFile(path, 0);
+        if (isNew)
+        {
+            File.Delete(path);
+        }
+    }
+
+    /// <summary>
+    /// Reads the lines of the rotated file and then of the current file. The first and last lines may be incomplete. A missing file has no
+    /// lines.
+    /// </summary>
+    /// <param name="path">The path of the current file.</param>
+    /// <param name="maxBytes">The maximum number of bytes to read, counted from the end.</param>
+    public static IEnumerable<string> ReadLines(string path, long maxBytes = long.MaxValue)
+    {
+        // Another process may rotate the file at any time. In this order, a rotation can repeat lines but cannot hide the latest ones.
+        using var current = OpenForReading(path);
+        var remaining = maxBytes - (current?.Length ?? 0);
+        using var rotated = remaining > 0 ? OpenForReading(GetRotatedPath(path)) : null;
+        foreach (var line in ReadTail(rotated, remaining).Concat(ReadTail(current, maxBytes)))
+        {
+            yield return line;
+        }
+    }
+
+    /// <summary>Appends a line, and rotates the file first if the line does not fit.</summary>
+    /// <param name="line">The line, including its line break.</param>
+    /// <returns>The length of the file before and after the write.</returns>
+    public (long Before, long After) Append(ReadOnlySpan<byte> line)
+    {
+        using (var file = Open(_path))
+        {
+            if (!IsFull(RandomAccess.GetLength(file), line))
+            {
+                return Write(file, line);
+            }
+
+            // Another process may have rotated the file since it was opened. A second rotation would overwrite all older lines.
+            LockUntilClosed(file);
+            using var atPath = Open(_path);
+            if (IsFull(RandomAccess.GetLength(atPath), line))
+            {
+                File.Move(_path, GetRotatedPath(_path), overwrite: true);
+            }
+        }
+
+        using var next = Open(_path);
+        return Write(next, line);
+    }
+
+    private bool IsFull(long length, ReadOnlySpan<byte> line) => length > 0 && length + line.Length > _maxFileSize;
+
+    private static (long Before, long After) Write(SafeFileHandle file, ReadOnlySpan<byte> line)
+    {
+        var length = RandomAccess.GetLength(file);
+        try
+        {
+            RandomAccess.Write(file, EndsWithPartialLine(file, length) ? [LineBreak, .. line] : line, length);
+        }
+        catch (IOException)
+        {
+            RemovePartialLine(file, length, line);
+            throw;
+        }
+
+        return (length, RandomAccess.GetLength(file));
+    }
+
+    private static FileStream? OpenForReading(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete) : null;
+        }
+        catch (FileNotFoundException)
+        {
+            return null; // Another process has just rotated the file.
+        }
+    }
+
+    private static IEnumerable<string> ReadTail(FileStream? stream, long maxBytes)
+    {
+        if (stream is not { Length: > 0 })
+        {
+            yield break;
+        }
+
+        stream.Position = Math.Max(0, stream.Length - maxBytes);
+        using var reader = new StreamReader(stream, CorruptionMarkingUtf8);
+        while (reader.ReadLine() is { } line)
+        {
+            yield return line;
+        }
+    }
+
+    private static SafeFileHandle Open(string path)
+    {
+        var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
+        try
+        {
+            EnableAppendMode(file);
+            return file;
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Detects a last line that was cut off by a crash. It must be terminated, or it would corrupt the next line.</summary>
+    private static bool EndsWithPartialLine(SafeFileHandle file, long length)
+    {
+        var lastByte = new byte[1];
+        return length > 0 && RandomAccess.Read(file, lastByte, length - 1) == 1 && lastByte[0] != LineBreak;
+    }
+
+    /// <summary>Removes the partial line that a write leaves behind when the disk fills up.</summary>
+    private static void RemovePartialLine(SafeFileHandle file, long length, ReadOnlySpan<byte> line)
+    {
+        try
+        {
+            var added = new byte[Math.Clamp(RandomAccess.GetLength(file) - length, 0, line.Length)];
+            if (added.Length > 0 && RandomAccess.Read(file, added, length) == added.Length && line.StartsWith(added))
+            {
+                RandomAccess.SetLength(file, length);
+            }
+        }
+        catch (IOException)
+        {
+            // The next write will terminate the partial line. The caller rethrows the original write error.
+        }
+    }
+
+    /// <summary>
+    /// Sets O_APPEND. .NET writes at an explicit offset even in append mode, so two writers would overwrite each other's lines. With this
+    /// flag, Linux ignores the offset and writes at the end of the file (open(2), pwrite(2)). A single writer does not need it.
+    /// </summary>
+    private static void EnableAppendMode(SafeFileHandle file)
+    {
+        const int SetFlagsCommand = 4;
+        const int AppendFlag = 0x400;
+        if (OperatingSystem.IsLinux() && Fcntl(file, SetFlagsCommand, AppendFlag) != 0)
+        {
+            throw new IOException("cannot open the file in append mode");
+        }
+    }
+
+    /// <summary>
+    /// Waits for an exclusive open file description lock (fcntl(2)). flock(2) would make other .NET processes fail to open the file. A file
+    /// system without locks still works for a single writer, so the result is ignored.
+    /// </summary>
+    private static void LockUntilClosed(SafeFileHandle file)
+    {
+        const int LockAndWaitCommand = 38;
+        const short WriteLock = 1;
+        if (OperatingSystem.IsLinux() && nint.Size == 8)
+        {
+            _ = Fcntl(file, LockAndWaitCommand, new FileLock(WriteLock, 0, 0, 0, 0));
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "fcntl")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Fcntl(SafeFileHandle file, int command, in FileLock argument);
+
+    [DllImport("libc", EntryPoint = "fcntl")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Fcntl(SafeFileHandle file, int command, int argument);
+
+    /// <summary>The 64-bit layout of <c>struct flock</c>. A length of zero covers the whole file.</summary>
+    private readonly record struct FileLock(short Type, short Whence, long Start, long Length, int ProcessId);
+}

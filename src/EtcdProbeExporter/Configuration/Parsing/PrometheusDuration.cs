@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace EtcdProbeExporter.Configuration.Parsing;
+
+/// <summary>
+/// Parses and formats Prometheus durations, following ParseDuration and Duration.String in prometheus/common/model/time.go.
+/// </summary>
+internal static partial class PrometheusDuration
+{
+    // Prometheus stores a duration as an int64 of nanoseconds.
+    private const long MaxMilliseconds = long.MaxValue / 1_000_000;
+
+    /// <summary>The units in the order in which they must appear. Each may appear at most once.</summary>
+    private static readonly (string Unit, long Milliseconds)[] Units =
+    [
+        ("y", 365L * 24 * 3600 * 1000), ("w", 7L * 24 * 3600 * 1000), ("d", 24L * 3600 * 1000),
+        ("h", 3600 * 1000), ("m", 60 * 1000), ("s", 1000), ("ms", 1),
+    ];
+
+    public static (TimeSpan Value, string? Error) Parse(string text)
+    {
+        var match = DurationRegex().Match(text);
+        var total = Units.Where(unit => match.Groups[unit.Unit].Success)
+            .Sum(unit => double.Parse(match.Groups[unit.Unit].Value, CultureInfo.InvariantCulture) * unit.Milliseconds);
+        var error = text == "0" ? null
+            : text.Length > 0 && text.All(char.IsAsciiDigit) ? $"the duration has no unit; use {text}s or {text}ms, for example"
+            : text.Length == 0 || !match.Success ? "expected a duration such as 500ms, 5s or 1m30s"
+            : total > MaxMilliseconds ? "the duration is too long"
+            : null;
+        return (error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero, error);
+    }
+
+    /// <summary>Formats a duration, truncated to whole milliseconds.</summary>
+    public static string Format(TimeSpan duration)
+    {
+        var remaining = (long)duration.TotalMilliseconds;
+        var text = new StringBuilder();
+        foreach (var (unit, milliseconds) in Units)
+        {
+            // Years and weeks are written only when nothing remains, so that 8d does not become 1w1d.
+            if (remaining < milliseconds || (unit is "y" or "w" && remaining % milliseconds != 0))
+            {
+                continue;
+            }
+
+            text.Append($"{remaining / milliseconds}{unit}");
+            remaining %= milliseconds;
+        }
+
+        return text.Length == 0 ? "0s" : text.ToString();
+    }
+
+    [GeneratedRegex(
+        @"\A((?<y>[0-9]+)y)?((?<w>[0-9]+)w)?((?<d>[0-9]+)d)?((?<h>[0-9]+)h)?((?<m>[0-9]+)m)?((?<s>[0-9]+)s)?((?<ms>[0-9]+)ms)?\z",
+        RegexOptions.ExplicitCapture)]
+    private static partial Regex DurationRegex();
+}

@@ -1,0 +1,61 @@
+using EtcdProbeExporter.Etcd.Sampling;
+
+namespace EtcdProbeExporter.Web;
+
+/// <summary>
+/// Parses a member's metrics while they are relayed to Prometheus, so that the exporter need not fetch them itself. It never fails the
+/// relay: a response that it cannot read yields no sample.
+/// </summary>
+internal sealed class RelayedScrape
+{
+    /// <summary>The longest line that is kept across two blocks. The lines that the parser reads are far shorter.</summary>
+    private const int MaxLineLength = 512;
+
+    /// <summary>Scrapes that follow a sample sooner are ignored, so that frequent scrapes do not fill the history.</summary>
+    private static readonly TimeSpan MinSpacing = TimeSpan.FromSeconds(2);
+
+    private readonly MemberMetricsParser _parser = new();
+    private readonly byte[] _line = new byte[MaxLineLength];
+    private int _length;
+
+    /// <summary>
+    /// Returns a parser for the response, or null if it is not plain text or the history does not need it. A response that took longer than
+    /// the exporter's own fetches may is not used either, because it is unknown when its values were read.
+    /// </summary>
+    public static RelayedScrape? Start(MemberMetricsResponse response, MemberMetricsHistory history) =>
+        response.IsText && response.RespondedAt - response.RequestedAt <= MetricLineReader.FetchTimeout
+        && !(response.RequestedAt - history.Latest?.RequestedAt < MinSpacing) ? new() : null;
+
+    public void Append(ReadOnlySpan<byte> block)
+    {
+        for (int end; (end = block.IndexOf((byte)'\n')) >= 0; block = block[(end + 1)..])
+        {
+            if (_length == 0)
+            {
+                _parser.AddLine(block[..end]);
+            }
+            else
+            {
+                Buffer(block[..end]);
+                _parser.AddLine(_line.AsSpan(0, _length));
+                _length = 0;
+            }
+        }
+
+        Buffer(block);
+    }
+
+    /// <summary>Parses the last line and returns the parser. Call it after the last block.</summary>
+    public MemberMetricsParser Complete()
+    {
+        Append("\n"u8);
+        return _parser;
+    }
+
+    private void Buffer(ReadOnlySpan<byte> part)
+    {
+        var kept = part[..Math.Min(part.Length, MaxLineLength - _length)];
+        kept.CopyTo(_line.AsSpan(_length));
+        _length += kept.Length;
+    }
+}

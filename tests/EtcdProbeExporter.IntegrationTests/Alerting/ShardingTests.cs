@@ -1,0 +1,146 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Tests.Grafana;
+
+namespace EtcdProbeExporter.IntegrationTests.Alerting;
+
+/// <summary>Runs four shards on one configuration file, with one Prometheus that evaluates the shipped rules.</summary>
+[Trait("EachRelease", "no")]
+public sealed class ShardingTests : IAsyncLifetime
+{
+    /// <summary>
+    /// Pending and firing alerts of etcd's members and of the exporters. Latency alerts are left out, because they depend on the machine.
+    /// </summary>
+    private const string Alerts = """ALERTS{alertname!~"EtcdProbeWatchdog|.*Slow.*|.*Latency.*"}""";
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
+    private static readonly string[] Clusters = [.. Enumerable.Range(0, 12).Select(i => $"c{i}")];
+
+    /// <summary>One cluster of each shard, in the order of the shards.</summary>
+    private static readonly string[] Faulty = ["c2", "c6", "c5", "c0"];
+
+    /// <summary>Panels that need TLS, etcd 3.6 or peers.</summary>
+    private static readonly string[] MayBeEmpty =
+        ["Time until certificate expiry", "Database quota usage", "Peer round-trip time (p99)", "Peer traffic sent"];
+
+    private readonly Stack<IAsyncDisposable> _resources = [];
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-sharding-");
+    private PrometheusProcess _prometheus = null!;
+
+    [EtcdFact("prometheus")]
+    public async Task Four_shards_probe_each_cluster_once_and_dashboards_and_alerts_work()
+    {
+        // The configured clusters share two etcd clusters, each under its own key prefix.
+        var (stable, failing) = (Add(await EtcdCluster.StartAsync(1)), Add(await EtcdCluster.StartAsync(1)));
+        var file = Add(new ConfigurationFile("clusters:\n" + string.Concat(Clusters.Select(name => $$"""
+            - name: {{name}}
+              endpoints: {{(Faulty.Contains(name) ? failing : stable).Endpoints}}
+              probe: { interval: 1s, timeout: 5s, key_prefix: /{{name}}/ }
+
+            """))));
+        int[] ports = [.. Enumerable.Range(0, 4).Select(_ => Ports.Next())];
+        var shards = await Task.WhenAll(Enumerable.Range(0, 4).Select(shard => StartShardAsync(shard, 4)));
+        _prometheus = Add(await PrometheusProcess.StartAsync($$"""
+            global: { scrape_interval: 2s, scrape_timeout: 2s, evaluation_interval: 2s }
+            rule_files: ['{{AcceleratedRules.Write(_directory.FullName, TimeSpan.FromSeconds(4))}}']
+            scrape_configs:
+              - job_name: kv-probe
+                static_configs: [{ targets: [{{string.Join(", ", ports.Select(port => $"'127.0.0.1:{port}'"))}}] }]
+              - job_name: kv-members
+                http_sd_configs: [{{string.Join(", ", ports.Select(port => $"{{ url: 'http://127.0.0.1:{port}/sd/etcd' }}"))}}]
+            """));
+
+        await WaitForAsync("count(count_over_time(up[1m]) > 2) == 16", "Prometheus has scraped 4 shards and 12 members");
+        (await GetLabelsAsync("last_over_time(etcd_probe_attempts_total{operation='put'}[1m]) > 0", "etcd_cluster")).Should()
+            .BeEquivalentTo(Clusters, "exactly one process probes each cluster");
+        (await GetLabelsAsync("up{job='kv-members'}", "etcd_cluster")).Should().BeEquivalentTo(Clusters);
+        foreach (var (shard, cluster) in Faulty.Index())
+        {
+            (await GetLabelsAsync($"last_over_time(etcd_probe_endpoint_configured{{etcd_cluster='{cluster}'}}[1m])", "instance")).Should()
+                .Equal($"127.0.0.1:{ports[shard]}");
+            shards[shard].Log.Should().Contain($"shard={shard} shards=4");
+        }
+
+        await Condition.EventuallyAsync(FindDashboardProblemsAsync, problems => problems.Length == 0, Timeout, "the dashboards have data");
+        await WaitForAsync($"ALERTS{{alertname='EtcdProbeWatchdog'}} unless on () {Alerts}", "no alert is pending or firing");
+        (await GetLabelsAsync($"last_over_time({Alerts[..^1]},alertstate='firing'}}[5m])", "alertname")).Should().BeEmpty();
+
+        await failing.Members[0].KillAsync();
+
+        const string WritesFailing = "ALERTS{alertname='EtcdClusterWritesFailing',alertstate='firing'}";
+        await WaitForAsync($"count({WritesFailing}) >= 4", "the clusters of all shards alert");
+        (await GetLabelsAsync(WritesFailing, "etcd_cluster")).Should().BeEquivalentTo(Faulty);
+
+        await shards[1].StopAsync();
+
+        await WaitForAsync("ALERTS{alertname='EtcdProbeShardMissing'}", "the missing shard is noticed");
+        (await GetLabelsAsync("ALERTS{alertname='EtcdProbeShardsDisagree'}", "job")).Should().BeEmpty();
+
+        await StartShardAsync(1, 5);
+
+        await WaitForAsync("ALERTS{alertname='EtcdProbeShardsDisagree'}", "the different total is noticed");
+
+        async Task<ExporterProcess> StartShardAsync(int shard, int total) => Add(await ExporterProcess.StartAsync(
+            ["--config.file", file.Path, $"--shard={shard}", $"--total-shards={total}"], listenPort: ports[shard]));
+    }
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        foreach (var resource in _resources)
+        {
+            await resource.DisposeAsync();
+        }
+
+        _directory.Delete(recursive: true);
+    }
+
+    /// <summary>Runs every panel's query for one cluster of each shard. A panel needs data from at least one of its queries.</summary>
+    private async Task<string> FindDashboardProblemsAsync()
+    {
+        var problems = new List<string>();
+        var panels = Dashboards.All.SelectMany(dashboard => dashboard.Queries.GroupBy(query => query.Panel)).ToList();
+        foreach (var (cluster, panel) in Faulty.SelectMany(cluster => panels.Select(panel => (cluster, panel))))
+        {
+            var total = 0;
+            foreach (var (_, type, expression) in panel)
+            {
+                var query = Regex.Replace(
+                    Dashboards.UseRegexMatchers(expression),
+                    @"\$(__rate_interval|job|instance|etcd_cluster|endpoint)\b",
+                    variable => variable.Value switch { "$__rate_interval" => "1m", "$etcd_cluster" => cluster, _ => ".*" });
+                var (error, series) = await _prometheus.CountSeriesAsync(query, instant: true);
+                total += series;
+                if (error is not null || (type == "stat" && series > 1))
+                {
+                    problems.Add($"{cluster}: {panel.Key}: {error ?? $"{series} tiles"}");
+                }
+            }
+
+            if (total == 0 && !MayBeEmpty.Contains(panel.Key))
+            {
+                problems.Add($"{cluster}: {panel.Key}: no data");
+            }
+        }
+
+        return string.Join('\n', problems);
+    }
+
+    private Task<IReadOnlyList<double>> WaitForAsync(string query, string description) =>
+        Condition.EventuallyAsync(() => _prometheus.QueryAsync(query), values => values.Count > 0, Timeout, description);
+
+    private Task<IReadOnlyList<string>> GetLabelsAsync(string query, string label) => _prometheus.QueryLabelValuesAsync(query, label);
+
+    private T Add<T>(T resource)
+        where T : IAsyncDisposable
+    {
+        lock (_resources)
+        {
+            _resources.Push(resource);
+        }
+
+        return resource;
+    }
+}

@@ -1,0 +1,173 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Tests;
+using EtcdProbeExporter.Tests.Deploy;
+
+namespace EtcdProbeExporter.IntegrationTests.Alerting;
+
+/// <summary>
+/// Sends the chart's alerts to a real Alertmanager with the default route of kube-prometheus-stack. Durations of 30 seconds are shortened
+/// to one second. The group interval of five minutes is unchanged, so an alert that waits for it misses the deadline.
+/// </summary>
+[Trait("EachRelease", "no")]
+public sealed class StackRoutingTests : IAsyncLifetime
+{
+    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly string Page = File.ReadAllText(Path.Combine(Repository.Root, "docs/kubernetes.md"));
+
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-routing-");
+    private readonly Uri _api = new($"http://127.0.0.1:{Ports.Next()}/api/v2/alerts");
+    private WebhookReceiver _receiver = null!;
+    private RunningProcess? _alertmanager;
+    private List<JsonNode> _rules = [];
+
+    [StackFact]
+    public async Task Documented_control_plane_installation_pages_while_alerts_of_other_workloads_fire()
+    {
+        var namespaceName = Regex.Matches(Page, @"(?m)^helm install .* -n (\S+)")[^1].Groups[1].Value;
+        await StartAsync(Yaml.ParseDocuments(await RunHelmAsync("template", namespaceName)), route: "");
+        await SendAndWaitAsync(CreateWorkloadWarning("kube-system"), CreateWorkloadWarning("monitoring"));
+
+        await SendAndWaitAsync(CreateAlert("EtcdQuorumLost"));
+    }
+
+    [StackFact]
+    public async Task Route_from_the_installation_notes_pages_for_the_chart_in_a_shared_namespace()
+    {
+        var objects = Yaml.ParseDocuments(await RunHelmAsync("template", "kube-system"));
+        await StartAsync(objects, FindRoute(await RunHelmAsync("install", "kube-system", "--dry-run=client")));
+
+        await AssertPagesAsync();
+    }
+
+    [StackFact]
+    public async Task Route_from_the_documentation_pages_for_the_kustomization()
+    {
+        var files = Directory.GetFiles(Path.Combine(Repository.Root, "deploy/kubernetes/operator"));
+        await StartAsync([.. files.SelectMany(file => Yaml.ParseDocuments(File.ReadAllText(file)))], FindRoute(Page));
+
+        await AssertPagesAsync();
+    }
+
+    public async Task InitializeAsync() => _receiver = await WebhookReceiver.StartAsync();
+
+    public async Task DisposeAsync()
+    {
+        await (_alertmanager?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await _receiver.DisposeAsync();
+        _directory.Delete(recursive: true);
+    }
+
+    private static Task<string> RunHelmAsync(string command, string namespaceName, params string[] arguments) => RunningProcess.RunAsync(
+        KubernetesTools.Helm,
+        [
+            command, "etcd-probe-exporter", Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter"), "--namespace", namespaceName,
+            "--set=etcd.distribution=kubeadm", .. arguments,
+        ]);
+
+    /// <summary>Returns the route in the text, indented as an entry of the root's routes.</summary>
+    private static string FindRoute(string text)
+    {
+        var route = Regex.Match(text, @"(?m)^( *)- matchers: \['alertname.*\n(?:\1  .*\n)+");
+        route.Success.Should().BeTrue("the text must contain a route");
+        return Regex.Replace(route.Value, $"(?m)^{route.Groups[1]}(?=.)", "    ");
+    }
+
+    private static JsonObject CreateWorkloadWarning(string namespaceName) =>
+        new() { ["alertname"] = "KubePodCrashLooping", ["severity"] = "warning", ["namespace"] = namespaceName };
+
+    private async Task AssertPagesAsync()
+    {
+        await SendAndWaitAsync(CreateWorkloadWarning("kube-system"), CreateAlert("EtcdEndpointDown"));
+
+        var (disk, fsyncs) = (CreateAlert("EtcdDiskStalled"), CreateAlert("EtcdDiskStalled"));
+        fsyncs["instance"] = "m1:2379";
+        await SendAsync(disk, CreateAlert("EtcdEndpointWriteStalled"), fsyncs);
+        await WaitForAsync(disk);
+        await SendAndWaitAsync(CreateAlert("EtcdQuorumLost"));
+
+        _receiver.GetFiring("pager").Select(alert => alert.Name).Should().BeEquivalentTo("EtcdDiskStalled", "EtcdQuorumLost");
+    }
+
+    private async Task StartAsync(IReadOnlyList<JsonNode> objects, string route)
+    {
+        _rules = [.. GetSpec("PrometheusRule")["groups"]!.AsArray().SelectMany(group => group!["rules"]!.AsArray()).OfType<JsonNode>()];
+        var inhibition = objects.Single(o => (string?)o["kind"] == "AlertmanagerConfig");
+        var namespaceName = (string?)inhibition["metadata"]!["namespace"] ?? "kube-system";
+        var inhibitRules = GetSpec("AlertmanagerConfig")["inhibitRules"]!.AsArray().Select(rule => $$"""
+            { source_matchers: {{ToMatchers(rule!["sourceMatch"]!)}}, target_matchers: {{ToMatchers(rule["targetMatch"]!)}},
+                equal: {{rule["equal"]!.ToJsonString()}} }
+            """);
+        var file = Path.Combine(_directory.FullName, "alertmanager.yml");
+        await File.WriteAllTextAsync(file, $$"""
+            route:
+              receiver: default
+              group_by: [namespace]
+              group_wait: 30s
+              group_interval: 5m
+              repeat_interval: 12h
+              routes:
+            {{route}}
+                - { matchers: ['alertname = "Watchdog"'], receiver: 'null' }
+            inhibit_rules: [{{string.Join(", ", inhibitRules)}}]
+            receivers:
+              - name: 'null'
+              - { name: default, webhook_configs: [{ url: '{{_receiver.Url}}/default' }] }
+              - { name: pager, webhook_configs: [{ url: '{{_receiver.Url}}/pager' }] }
+            """.Replace(": 30s", ": 1s", StringComparison.Ordinal));
+        _alertmanager = RunningProcess.Start(
+            Tools.Find("prometheus-alertmanager")!,
+            [
+                "--config.file", file, "--storage.path", _directory.FullName, "--web.listen-address", _api.Authority,
+                "--cluster.listen-address", "",
+            ]);
+        await Condition.EventuallyAsync(
+            async () => _alertmanager.HasExited
+                ? throw new InvalidOperationException($"Alertmanager exited: {_alertmanager.Errors}")
+                : await PlainHttp.TryGetAsync($"{_api}", Deadline) is not null,
+            Deadline,
+            "Alertmanager responds");
+
+        JsonNode GetSpec(string kind) => objects.Single(o => (string?)o["kind"] == kind)["spec"]!;
+
+        // The operator adds the namespace matcher to both sides (pkg/alertmanager/amcfg.go, namespaceEnforcer).
+        string ToMatchers(JsonNode matches) => $"[namespace={namespaceName}"
+            + string.Concat(matches.AsArray().Select(m => $", '{m!["name"]}{m["matchType"]}\"{m["value"]}\"'")) + "]";
+    }
+
+    private JsonNode CreateAlert(string name)
+    {
+        var labels = _rules.First(rule => (string?)rule["alert"] == name)["labels"]!.DeepClone();
+        (labels["alertname"], labels["etcd_cluster"], labels["etcd_endpoint"], labels["etcd_member"]) = (name, "prod", "m1:2379", "m1");
+        return labels;
+    }
+
+    private async Task SendAsync(params JsonNode[] alerts)
+    {
+        using var http = new HttpClient();
+        using var response = await http.PostAsJsonAsync(_api, alerts.Select(labels => new { labels }));
+        response.EnsureSuccessStatusCode();
+    }
+
+    private async Task SendAndWaitAsync(params JsonNode[] alerts)
+    {
+        await SendAsync(alerts);
+        await Task.WhenAll(alerts.Select(WaitForAsync));
+    }
+
+    private Task WaitForAsync(JsonNode alert) => Condition.EventuallyAsync(
+        () => Task.FromResult(
+            _receiver.All.Any(d => d.Name == $"{alert["alertname"]}" && d.Labels["namespace"] == $"{alert["namespace"]}")),
+        Deadline,
+        $"{alert["alertname"]} is delivered");
+
+    /// <summary>A fact that needs helm and Alertmanager.</summary>
+    [AttributeUsage(AttributeTargets.Method)]
+    private sealed class StackFactAttribute : FactAttribute
+    {
+        public StackFactAttribute() => Skip = Tools.GetSkipReason(["prometheus-alertmanager"]) ?? new KubernetesFactAttribute().Skip;
+    }
+}

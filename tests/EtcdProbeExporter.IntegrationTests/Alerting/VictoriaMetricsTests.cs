@@ -1,0 +1,35 @@
+using System.Diagnostics;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Tests;
+using Xunit.Abstractions;
+
+namespace EtcdProbeExporter.IntegrationTests.Alerting;
+
+/// <summary>Tests the shipped rules with VictoriaMetrics instead of Prometheus. One etcd release is enough.</summary>
+[Trait("EachRelease", "no")]
+public sealed class VictoriaMetricsTests(ITestOutputHelper output)
+{
+    [EtcdFact("vmalert")]
+    public async Task Vmalert_loads_every_rule() => await RunningProcess.RunAsync(
+        Tools.GetUnpackedPath("vmalert"), [$"-rule={Repository.Root}/rules/*.rules.yml", "-dryRun"]);
+
+    /// <summary>Exercises recording rules, joins and the queries in the alert description.</summary>
+    [EtcdFact("victoria-metrics", "prometheus-alertmanager", "strace")]
+    public async Task Follower_with_stalled_WAL_pages_with_its_member_labels()
+    {
+        await using var stack = await AlertingStack.StartAsync(
+            await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { UseVictoriaMetrics = true });
+        var hung = await stack.Etcd.GetFollowerAsync();
+
+        var faultStartedAt = Stopwatch.GetTimestamp();
+        await using var hang = await hung.DelayWalFsyncAsync(TimeSpan.FromMinutes(5));
+        await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdEndpointWriteStalled", "EtcdDiskStalled");
+        await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdFaultToleranceExhausted");
+
+        stack.Receiver.GetDeliveredNames("pager").Should().Equal("EtcdDiskStalled", "EtcdEndpointWriteStalled");
+        var page = stack.Receiver.GetFiring("pager").First(d => d.Name == "EtcdEndpointWriteStalled");
+        (page.Labels["etcd_member"], page.Labels["node"]).Should().Be((hung.Name, "127.0.0.1"));
+        page.Annotations["description"].Should().Contain("is write_stalled. The member is reachable");
+    }
+}

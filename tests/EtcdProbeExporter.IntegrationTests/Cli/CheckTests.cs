@@ -1,0 +1,140 @@
+using System.Diagnostics;
+using System.Text.Json;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Cli;
+
+/// <summary>Tests the output, duration and side effects of the check subcommand on real clusters.</summary>
+public sealed class CheckTests
+{
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Healthy_cluster_exits_with_0_and_reports_no_problems()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+
+        var (code, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
+
+        (code, errors).Should().Be((0, ""));
+        output.Should().Contain("No problems found.").And.Contain("tolerates 1 failure").And.NotContain("\e");
+        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint));
+        output.Split('\n').Count(line => line.StartsWith("ENDPOINT", StringComparison.Ordinal)).Should().Be(
+            2, "neither table is split when the output is piped");
+        (code, _, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
+        (code, errors).Should().Be((0, ""), "all members have the same data");
+        (await etcd.EtcdctlAsync(["get", "/etcd-probe/", "--prefix", "--keys-only"])).Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Should().HaveCount(4, "one key per endpoint and one for the cluster");
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Write_mode_none_leaves_the_revision_unchanged()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var file = new ConfigurationFile($"clusters: [{{name: a, endpoints: [{etcd.Endpoints}], probe: {{write: none}}}}]");
+        var before = await etcd.GetRevisionAsync();
+
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path]);
+
+        code.Should().Be(0, output);
+        output.Should().Contain("writes not probed");
+        (await etcd.GetRevisionAsync()).Should().Be(before);
+    }
+
+    [EtcdFact]
+    public async Task Frozen_member_is_reported_after_a_single_timeout()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var frozen = await etcd.GetFollowerAsync();
+        await frozen.FreezeAsync();
+
+        var stopwatch = Stopwatch.StartNew();
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "4s"]);
+
+        stopwatch.Elapsed.Should().BeLessThan(TimeSpan.FromSeconds(8), "the check waits for one timeout, not two");
+        code.Should().Be(1);
+        output.Should()
+            .Contain($"{frozen.Endpoint} (").And.Contain("is unresponsive").And.Contain("tolerates 0 failures");
+    }
+
+    /// <param name="useDiscovery">Whether only one follower is configured and the other members are discovered.</param>
+    [EtcdTheory("strace")]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Leader_with_stalled_WAL_is_reported_as_stale_along_with_the_new_leader(bool useDiscovery)
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var oldLeader = await etcd.WaitForLeaderAsync();
+        await using var hang = await oldLeader.DelayWalFsyncAsync(TimeSpan.FromMinutes(5));
+        var others = string.Join(',', etcd.Members.Where(m => m != oldLeader).Select(m => m.Endpoint));
+        await Condition.EventuallyAsync(
+            async () =>
+            {
+                try
+                {
+                    return (await etcd.EtcdctlAsync(["--command-timeout=1s", "put", "a", "b"], others))
+                        .Contains("OK", StringComparison.Ordinal);
+                }
+                catch (InvalidOperationException)
+                {
+                    return false; // The election is still in progress.
+                }
+            },
+            TimeSpan.FromSeconds(20),
+            "the other members have elected a leader that commits");
+
+        string[] endpoints = useDiscovery ? ["--discover", "--endpoints", others.Split(',')[0]] : ["--endpoints", etcd.Endpoints];
+        var (code, output, _) = await Condition.EventuallyAsync(
+            () => ExporterProcess.RunAsync(["check", "-o", "json", .. endpoints, "--probe.timeout", "3s"]),
+            run => run.Output.Contains("\"verdict\": \"stale_leader\"", StringComparison.Ordinal)
+                && run.Output.Contains("\"writable\": true", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(60),
+            "a check runs between elections (a busy machine may cause another one)");
+
+        code.Should().Be(1);
+        using var json = JsonDocument.Parse(output);
+        var cluster = json.RootElement.GetProperty("clusters")[0];
+        cluster.GetProperty("split_brain").GetProperty("verdict").GetString().Should().Be("stale_leader");
+        cluster.GetProperty("writable").GetBoolean().Should().BeTrue();
+        cluster.GetProperty("leader").GetProperty("endpoint").GetString().Should().NotBe(oldLeader.Endpoint);
+        var findings = cluster.GetProperty("findings").EnumerateArray()
+            .Select(f => $"{f.GetProperty("level").GetString()}: {f.GetProperty("text").GetString()}").ToList();
+        findings[0].Should().StartWith($"critical: {oldLeader.Endpoint} (").And.Contain("is not completing writes (write_stalled)");
+        findings.Should().ContainSingle(f => f.Contains("is a stale leader at term", StringComparison.Ordinal)).Which
+            .Should().StartWith($"warning: {oldLeader.Endpoint} (").And.Contain("and the cluster follows");
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Two_killed_members_are_reported_as_quorum_loss()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var survivor = await etcd.WaitForLeaderAsync();
+        foreach (var member in etcd.Members.Where(m => m != survivor))
+        {
+            await member.KillAsync();
+        }
+
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "3s"]);
+
+        code.Should().Be(1);
+        output.Should()
+            .Contain("NOT WRITABLE").And.Contain(
+                "quorum lost: 1 of 3 voting members responds, and quorum requires 2. Bring back").And.Contain(" is down");
+    }
+
+    [EtcdFact]
+    public async Task Discovery_finds_all_members_from_one_endpoint()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+
+        var (code, output, errors) = await ExporterProcess.RunAsync(
+            ["check", "--endpoints", etcd.Members[0].Endpoint, "--discover", "-o", "table"]);
+
+        errors.Should().StartWith("writing one small key per endpoint under /etcd-probe/");
+
+        code.Should().Be(0, output);
+        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint)).And.Contain("No problems found.");
+    }
+}

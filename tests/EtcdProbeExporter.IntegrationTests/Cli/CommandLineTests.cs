@@ -1,0 +1,74 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Cli;
+
+/// <summary>Tests the exit codes and error messages of the binary.</summary>
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
+public sealed class CommandLineTests
+{
+    [EtcdFact]
+    public async Task Invalid_flag_error_includes_the_flag_and_its_value()
+    {
+        await AssertRejectedAsync(["--probe.interval", "5"], null, "--probe.interval", "\"5\"");
+    }
+
+    [EtcdFact]
+    public async Task Invalid_environment_variable_error_includes_its_name_and_value()
+    {
+        await AssertRejectedAsync(
+            [], new Dictionary<string, string> { ["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "perhaps" }, "ETCDCTL_INSECURE_SKIP_TLS_VERIFY",
+            "\"perhaps\"");
+    }
+
+    [EtcdFact]
+    public async Task Invalid_config_file_reports_all_errors_at_once()
+    {
+        await using var file = new ConfigurationFile("""
+            clusters:
+              - name: a
+                endpoints: [10.0.0.1:99999]
+                probe: { intervall: 5s, key_prefix: /registry/x }
+            """);
+
+        await AssertRejectedAsync(["--config.file", file.Path], null, "99999", "intervall", "interval", "key_prefix", "/registry/x");
+    }
+
+    [EtcdFact]
+    public async Task Version_help_and_check_config_with_a_valid_config_exit_with_0()
+    {
+        foreach (var arguments in new string[][] { ["--version"], ["--help"], ["check-config", "--endpoints", "10.0.0.1:2379"] })
+        {
+            var (code, output, errors) = await ExporterProcess.RunAsync(arguments);
+
+            code.Should().Be(0, errors);
+            output.Should().NotBeEmpty();
+        }
+    }
+
+    [EtcdFact]
+    public async Task Healthcheck_requires_a_running_exporter_but_not_etcd()
+    {
+        var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
+        var address = $"127.0.0.1:{exporter.Port}";
+        (await ExporterProcess.RunAsync(["healthcheck", "--web.listen-address", address])).ExitCode.Should().Be(0);
+
+        await exporter.DisposeAsync();
+        var (code, output, errors) = await ExporterProcess.RunAsync(["healthcheck", "--web.listen-address", address]);
+
+        (code, output).Should().Be((1, ""));
+        errors.Should().Contain($"request to http://{address}/-/healthy failed").And.NotContain("   at ");
+    }
+
+    private static async Task AssertRejectedAsync(
+        string[] arguments, Dictionary<string, string>? environment, params string[] expectedFragments)
+    {
+        var (code, output, errors) = await ExporterProcess.RunAsync(arguments, environment);
+
+        code.Should().Be(2);
+        output.Should().BeEmpty();
+        errors.Should().ContainAll(expectedFragments).And.NotContain("   at ");
+    }
+}

@@ -1,0 +1,75 @@
+using System.Globalization;
+using System.Text.Json;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Outages;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Cli;
+
+/// <summary>Tests check --upgrade-to against real clusters.</summary>
+[Trait("EachRelease", "no")] // These tests choose their own etcd releases, so they run only once.
+public sealed class UpgradeCheckTests
+{
+    /// <summary>Debian's 3.5 releases are too old to upgrade directly to 3.6, but they can be upgraded to a later 3.5 release.</summary>
+    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    public async Task Old_3_5_patch_release_blocks_an_upgrade_to_3_6_and_a_patch_upgrade_is_ready()
+    {
+        await using var oldPatchCluster = await EtcdCluster.StartAsync(release: "3.5");
+        await using var newPatchCluster = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
+
+        var (blockedCode, blockedUpgrade, _) = await RunUpgradeCheckAsync(oldPatchCluster.Endpoints, "3.6");
+        var (code, upgrade, text) = await RunUpgradeCheckAsync(newPatchCluster.Endpoints, "v3.5.36");
+
+        (blockedCode, code).Should().Be((1, 0), text);
+        blockedUpgrade.GetProperty("first").EnumerateArray().Should().ContainSingle().Which.GetProperty("text").GetString()
+            .Should().StartWith("m0, m1 and m2 run etcd 3.5.").And.EndWith("Upgrade to 3.5.32 or later first");
+        upgrade.GetProperty("ready").GetBoolean().Should().BeTrue();
+        var leader = await newPatchCluster.WaitForLeaderAsync();
+        upgrade.GetProperty("order").EnumerateArray().Select(m => m.GetString()).Should().HaveCount(3).And.EndWith(leader.Name);
+    }
+
+    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    public async Task Learner_and_alarm_block_the_upgrade()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
+        await using var learner = await etcd.AddLearnerAsync();
+        await Condition.EventuallyAsync(
+            async () => !(await etcd.EtcdctlAsync(["member", "list"])).Contains("unstarted", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(40),
+            "the learner has started");
+        var alarmedMemberId = await EtcdCluster.GetMemberIdAsync(etcd.Members[1]);
+        await AlarmTests.RaiseAlarmAsync(etcd, "NOSPACE", ulong.Parse(alarmedMemberId!, CultureInfo.InvariantCulture));
+
+        var (code, upgrade, text) = await RunUpgradeCheckAsync($"{etcd.Endpoints},{learner.Endpoint}", "3.6");
+
+        code.Should().Be(1, text);
+        var blockers = upgrade.GetProperty("first").EnumerateArray().Select(point => point.GetProperty("text").GetString()).ToList();
+        blockers.Should().HaveCount(3, text); // The third blocker is that the release is too old.
+        blockers[0].Should().StartWith("a NOSPACE alarm is active for m");
+        blockers[1].Should().StartWith("m3 is still a learner");
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Invalid_upgrade_target_is_rejected_with_the_valid_targets()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(members: 1, release: "3.5");
+
+        foreach (var release in new[] { "3.4", "3.5", "3.9" })
+        {
+            var (code, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--upgrade-to", release]);
+
+            (code, output).Should().Be((2, ""));
+            errors.Should().Contain("--upgrade-to").And.Contain(release).And.Contain("3.6").And.Contain("3.7");
+        }
+    }
+
+    private static async Task<(int Code, JsonElement Upgrade, string Text)> RunUpgradeCheckAsync(string endpoints, string release)
+    {
+        var (code, output, errors) = await ExporterProcess.RunAsync(
+            ["check", "--endpoints", endpoints, "--upgrade-to", release, "-o", "json"]);
+        output.Should().NotBeEmpty(errors);
+        using var json = JsonDocument.Parse(output);
+        return (code, json.RootElement.GetProperty("clusters")[0].GetProperty("upgrade").Clone(), output);
+    }
+}

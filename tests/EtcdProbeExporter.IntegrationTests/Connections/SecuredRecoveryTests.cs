@@ -1,0 +1,184 @@
+using System.Security.Cryptography;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Tests.Etcd.Connection;
+using Xunit.Abstractions;
+
+namespace EtcdProbeExporter.IntegrationTests.Connections;
+
+/// <summary>Tests that the exporter recovers whenever a new client with the same credentials would.</summary>
+public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
+{
+    private const string RestoreMessage = "cluster restored from a snapshot";
+
+    private readonly TestCertificates _authority = new();
+
+    [EtcdTheory]
+    [InlineData("simple")]
+    [InlineData("jwt")]
+    [InlineData("certificate")]
+    public Task Exporter_recovers_after_a_restore(string auth) => AssertRestoreAsync(auth, release: null, revisionBump: 0);
+
+    [EtcdTheory(EtcdRelease.RootOnlyStatus)]
+    [InlineData("simple", 0)]
+    [InlineData("jwt", 1_000_000_000)]
+    [InlineData("certificate", 0)]
+    [Trait("EachRelease", "no")] // This test chooses its own etcd release, so it runs only once.
+    public Task Exporter_recovers_after_a_restore_without_access_to_status(string auth, long revisionBump) =>
+        AssertRestoreAsync(auth, EtcdRelease.RootOnlyStatus, revisionBump);
+
+    /// <summary>Authentication hangs on both members, so only the existing token can tell them apart.</summary>
+    [EtcdFact("strace")]
+    public async Task Hung_WAL_and_frozen_member_keep_their_states_while_reconnects_are_attempted()
+    {
+        var (etcd, _, prober) = await StartAsync("simple", release: null);
+        await using var cluster = etcd;
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s", prober);
+        var healthy = await AllHealthyAsync(etcd, exporter);
+        var member = etcd.Members.First(m => healthy.Text.Value("etcd_probe_member_is_leader", ("etcd_endpoint", m.Endpoint)) != 1);
+
+        await using (await member.DelayWalFsyncAsync(TimeSpan.FromMinutes(1)))
+        {
+            var stalled = await exporter.EventuallyAsync(s => s.State(member) == "write_stalled", "the member is stalled", 40);
+            var later = await exporter.EventuallyAsync(
+                s => s.Failures(member, "get", "timeout") >= stalled.Failures(member, "get", "timeout") + 4, "more reads time out", 40);
+            (later.State(member), later.Success(member, "get_local")).Should().Be(("write_stalled", 1), exporter.Log);
+        }
+
+        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the stall", 40);
+        await member.FreezeAsync();
+        await exporter.EventuallyAsync(s => s.State(member) == "unresponsive", "the frozen member is unresponsive", 40);
+        await member.ThawAsync();
+        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the member resumes", 40);
+    }
+
+    public void Dispose() => _authority.Dispose();
+
+    private static Task<Scrape> AllHealthyAsync(EtcdCluster etcd, ExporterProcess exporter) =>
+        exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
+
+    private static async Task EtcdctlEventuallyAsync(
+        EtcdCluster etcd, EtcdMember member, string[] arguments) => await Condition.EventuallyAsync(
+        async () =>
+        {
+            try
+            {
+                await etcd.EtcdctlAsync(arguments, member.Endpoint);
+                return null;
+            }
+            catch (InvalidOperationException e)
+            {
+                return (string?)e.Message;
+            }
+        },
+        error => error is null,
+        TimeSpan.FromSeconds(40),
+        $"etcdctl works on {member.Name}");
+
+    private async Task AssertRestoreAsync(string auth, string? release, long revisionBump)
+    {
+        var (etcd, root, prober) = await StartAsync(auth, release);
+        await using var cluster = etcd;
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd, root);
+
+        // A simple token contains the raft index at which it was issued. The restored cluster must not reach that index during the test.
+        await using (var writer = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "100ms", "--probe.timeout", "1s", .. prober]))
+        {
+            await writer.EventuallyAsync(s => etcd.Members.Sum(m => s.Attempts(m, "put")) >= 100, "writes follow the snapshot", 40);
+        }
+
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", prober);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        var before = await AllHealthyAsync(etcd, exporter);
+        if (release == EtcdRelease.RootOnlyStatus)
+        {
+            etcd.Members.Should().OnlyContain(m => before.Failures(m, "status", "permission_denied") > 0);
+        }
+
+        await ClusterRestore.RestoreDataAsync(etcd, snapshot, revisionBump);
+        foreach (var member in etcd.Members)
+        {
+            member.Start();
+        }
+
+        await Task.WhenAll(etcd.Members.Select(m => EtcdctlEventuallyAsync(etcd, m, [.. prober, "put", "/etcd-probe/new-client", "1"])));
+        var available = await exporter.ScrapeAsync();
+        var recovered = await exporter.EventuallyAsync(
+            s => s.ClusterMetric("writable") == 1 && etcd.Members.All(m => s.Success(m, "put") == 1 && s.Success(m, "get") == 1),
+            "probes succeed again",
+            30);
+        var after = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy" && s.Attempts(m, "get") >= recovered.Attempts(m, "get") + 3),
+            "reads have run after the restore",
+            40);
+
+        output.WriteLine(exporter.Log);
+        etcd.Members.Should().OnlyContain(
+            m => after.Failures(m, "put", "timeout") - available.Failures(m, "put", "timeout") < 3, "the third probe must succeed");
+        after.Violations.Should().Be(0);
+        recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
+        exporter.Log.Split('\n').Should().ContainSingle(line => line.Contains(RestoreMessage, StringComparison.Ordinal));
+    }
+
+    /// <summary>Starts a cluster with authentication enabled. Returns it with the flags that identify root and the probe user.</summary>
+    private async Task<(EtcdCluster Etcd, string[] Root, string[] Prober)> StartAsync(string auth, string? release)
+    {
+        var usesCertificates = auth == "certificate";
+        var etcd = await EtcdCluster.StartAsync(
+            3, ["--bcrypt-cost", "4", .. GetServerArguments(auth)], usesCertificates ? "https" : "http", release);
+        try
+        {
+            var root = usesCertificates ? GetCertificateArguments("root") : [];
+            foreach (var command in new string[][]
+            {
+                ["user", "add", "root:secret"],
+                ["role", "add", "root"],
+                ["user", "grant-role", "root", "root"],
+                ["role", "add", "probe"],
+                ["role", "grant-permission", "probe", "--prefix=true", "readwrite", "/etcd-probe/"],
+                ["user", "add", "prober:secret"],
+                ["user", "grant-role", "prober", "probe"],
+                ["auth", "enable"],
+            })
+            {
+                await etcd.EtcdctlAsync([.. root, .. command], etcd.Members[0].Endpoint);
+            }
+
+            return usesCertificates
+                ? (etcd, root, GetCertificateArguments("prober"))
+                : (etcd, ["--user", "root:secret"], ["--user", "prober:secret"]);
+        }
+        catch
+        {
+            await etcd.DisposeAsync();
+            throw;
+        }
+    }
+
+    private string[] GetServerArguments(string auth)
+    {
+        if (auth == "certificate")
+        {
+            var (_, certFile, keyFile) = _authority.Sign("server");
+            return ["--cert-file", certFile, "--key-file", keyFile, "--trusted-ca-file", _authority.CaFile, "--client-cert-auth"];
+        }
+
+        if (auth == "jwt")
+        {
+            using var key = RSA.Create(2048);
+            var file = Path.Combine(_authority.DirectoryPath, "jwt");
+            File.WriteAllText(file + ".key", key.ExportRSAPrivateKeyPem());
+            File.WriteAllText(file + ".pub", key.ExportSubjectPublicKeyInfoPem());
+            return ["--auth-token", $"jwt,pub-key={file}.pub,priv-key={file}.key,sign-method=RS256"];
+        }
+
+        return ["--auth-token", auth];
+    }
+
+    private string[] GetCertificateArguments(string user)
+    {
+        var (_, certFile, keyFile) = _authority.Sign(user);
+        return ["--cacert", _authority.CaFile, "--cert", certFile, "--key", keyFile];
+    }
+}

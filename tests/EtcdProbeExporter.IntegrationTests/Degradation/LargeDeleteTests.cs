@@ -1,0 +1,48 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Degradation;
+
+/// <summary>Tests a single request that takes every member seconds to apply, such as a delete of a million keys.</summary>
+[Collection(ExclusiveTests.Name)]
+[Trait("EachRelease", "no")]
+public sealed class LargeDeleteTests
+{
+    [EtcdFact]
+    public async Task Large_delete_is_apply_stalled_on_all_members_without_quorum_or_disk_findings()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(arguments: BulkKeys.EtcdArguments);
+        await BulkKeys.PutAsync(await etcd.WaitForLeaderAsync(), 1_000_000);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
+        await WaitUntilHealthyAsync(exporter, etcd);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        var term = await etcd.GetTermAsync();
+
+        var delete = BulkKeys.DeleteAsync(await etcd.WaitForLeaderAsync());
+        var during = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "apply_stalled"), "all members are apply_stalled", 40);
+        var findings = await exporter.GetFindingsAsync();
+
+        during.ClusterMetric("failure_tolerance").Should().Be(1);
+        during.ClusterMetric("has_leader").Should().Be(1);
+        findings.Should().Contain(f => f.StartsWith(
+            "critical EtcdEndpointWriteStalled: all 3 members persist committed entries, but none applies them",
+            StringComparison.Ordinal));
+        findings.Should()
+            .NotContain(f => f.Contains("quorum lost", StringComparison.Ordinal) || f.Contains("disk", StringComparison.Ordinal));
+        await delete;
+        await WaitUntilHealthyAsync(exporter, etcd);
+
+        // The load can delay etcd's heartbeats and cause an election. Allow the states of an election only if etcd's term changed.
+        string[] electionStates = await etcd.GetTermAsync() == term ? [] : ["no_leader", "write_stalled"];
+        foreach (var member in etcd.Members)
+        {
+            recorder.GetStates(member).Should().BeSubsetOf(["healthy", "slow", "apply_stalled", .. electionStates]);
+        }
+    }
+
+    private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd) =>
+        exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("failure_tolerance") == 1, "the cluster is healthy", 90);
+}

@@ -1,0 +1,67 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Degradation;
+
+/// <summary>Tests a network path that drops large packets, as an overlay network does when its MTU is too large.</summary>
+public sealed class LargePacketTests
+{
+    [RootFact("ip", "nft")]
+    public async Task Dropped_large_packets_are_detected_while_small_probes_succeed()
+    {
+        await using var etcd = await NamespacedCluster.StartAsync();
+        var follower = (await etcd.WaitForLeaderAsync() + 1) % 3;
+        await etcd.DropLargePacketsAsync(follower);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+
+        double? GetLargeValuesLost(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_large_values_lost")
+            .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Value;
+        var during = await exporter.EventuallyAsync(
+            s => Enumerable.Range(0, 3).All(i => GetLargeValuesLost(s, i) == (i == follower ? 1 : 0)),
+            "large values fail only on that path", 60);
+
+        during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
+            .Equal("healthy", "healthy", "healthy");
+        (await exporter.GetFindingsAsync()).Should().ContainSingle(f => !f.StartsWith("info ", StringComparison.Ordinal)).Which.Should()
+            .StartWith($"warning EtcdLargePacketsLost: 4 KiB values fail to reach or return from {etcd.Endpoints[follower]}");
+
+        await etcd.ClearPacketFiltersAsync(follower);
+        await exporter.EventuallyAsync(s => GetLargeValuesLost(s, follower) == 0, "large values succeed again", 60);
+    }
+
+    [RootFact("ip", "nft")]
+    [Trait("EachRelease", "no")]
+    public async Task Large_packets_dropped_in_one_direction_are_detected()
+    {
+        await using var etcd = await NamespacedCluster.StartAsync();
+        await etcd.DropLargePacketsAsync(0, inbound: true);
+        await etcd.DropLargePacketsAsync(1, inbound: false);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+
+        await exporter.EventuallyAsync(
+            s => etcd.Endpoints.Select(e => s.Text.Value("etcd_probe_endpoint_large_values_lost", ("etcd_endpoint", e)))
+                .SequenceEqual([1, 1, 0]),
+            "large values fail on the two faulty paths", 60);
+    }
+
+    [EtcdFact("strace")]
+    public async Task Large_puts_that_time_out_on_a_slow_disk_are_not_reported_as_dropped_packets()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var slow = await etcd.GetFollowerAsync();
+        await using var slowDisk = await slow.DelayWalFsyncAsync(TimeSpan.FromSeconds(1.2));
+        await using var file = new ConfigurationFile(
+            $"clusters: [{{name: a, endpoints: [{slow.Endpoint}], probe: {{interval: 500ms, timeout: 1s, large_value_every: 1}}}}]");
+        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
+
+        await exporter.EventuallyAsync(
+            s =>
+            {
+                s.Text.Samples("etcd_probe_endpoint_large_values_lost").Should().NotContain(sample => sample.Value == 1);
+                return s.Failures(slow, "put", "timeout") >= 4;
+            },
+            "several puts have timed out", 40);
+    }
+}

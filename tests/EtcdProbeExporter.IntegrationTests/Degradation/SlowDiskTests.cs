@@ -1,0 +1,77 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Degradation;
+
+/// <summary>
+/// Tests disks that are slow but not hung. The delay must show in the latency metrics and must not be reported as split brain.
+/// </summary>
+[Trait("Category", "faults")]
+public sealed class SlowDiskTests
+{
+    [EtcdTheory("strace")]
+    [InlineData(50, false)]
+    [InlineData(50, true)]
+    [InlineData(500, false)]
+    [InlineData(500, true)]
+    [InlineData(2000, false)]
+    [InlineData(2000, true)]
+    public async Task Slow_disk_shows_in_put_latency_and_never_as_split_brain(int milliseconds, bool isLeader)
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "5s");
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
+        var slow = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
+        var before = await exporter.ScrapeAsync();
+        await using var recorder = ScrapeRecorder.Start(exporter);
+
+        await using (await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(milliseconds)))
+        {
+            // A write through the slow member waits for its WAL fsync, so a bucket bound at or below the delay separates slow puts from
+            // fast ones.
+            var bucketBound = milliseconds switch { 50 => "0.05", 500 => "0.5", _ => "1.0" };
+
+            // A put that times out is not observed in the histogram. Timeouts are expected only with the longest delay.
+            double CountExpectedFailures(Scrape scrape) => milliseconds == 2000 ? scrape.TotalFailures(slow) : 0;
+            var baseline = (CountSlowPuts(before, slow, bucketBound) ?? 0) + CountExpectedFailures(before);
+            await exporter.EventuallyAsync(
+                s => CountSlowPuts(s, slow, bucketBound) + CountExpectedFailures(s) >= baseline + 3,
+                "the histogram has observations and three puts were slow", 60);
+            var during = await exporter.ScrapeAsync();
+            during.ClusterMetric("writable").Should().Be(1);
+            during.Violations.Should().Be(0);
+            if (milliseconds == 2000 && !isLeader) // A slow leader may make other members slow before it is reported itself.
+            {
+                await Condition.EventuallyAsync(
+                    () => IncidentQueries.GetLatestAsync(exporter),
+                    i => i?.Cause.Endpoint == slow.Endpoint, // The state is slow, or stalled if queued fsyncs exceed the timeout.
+                    TimeSpan.FromSeconds(20),
+                    "the incident is about the slow member");
+            }
+        }
+
+        var after = await exporter.EventuallyAsync(s =>
+                etcd.Members.All(m => s.State(m) == "healthy") && s.SplitBrain == "none" && s.ClusterMetric("has_leader") == 1
+                && s.ClusterMetric("term_spread") == 0, "the cluster has recovered", 60);
+        after.Violations.Should().Be(0);
+        recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
+        if (milliseconds == 50)
+        {
+            recorder.SplitBrainStates.Should().Equal("none");
+            after.ClusterFailures("put").Should().Be(before.ClusterFailures("put"));
+        }
+
+        foreach (var other in etcd.Members.Where(m => m != slow && !isLeader))
+        {
+            recorder.GetStates(other).Should().Equal("healthy");
+        }
+    }
+
+    /// <summary>Counts the puts above the bucket bound. Returns null if the histogram is empty or has no such bucket.</summary>
+    private static double? CountSlowPuts(Scrape scrape, EtcdMember member, string bucketBound)
+    {
+        (string, string)[] labels = [("etcd_endpoint", member.Endpoint), ("operation", "put")];
+        var count = scrape.Text.Value("etcd_probe_duration_seconds_count", labels);
+        return count > 0 ? count - scrape.Text.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", bucketBound)]) : null;
+    }
+}

@@ -1,0 +1,88 @@
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
+
+/// <summary>Tests when the first step is to stop or restart a member of a real cluster.</summary>
+[Trait("Category", "faults")]
+public sealed class DisruptiveStepTests
+{
+    /// <summary>Members are sampled at different times, so for up to one interval only some show the alarm as disarmed.</summary>
+    [EtcdFact]
+    public async Task Disarming_a_NoSpace_alarm_never_leads_to_a_disruptive_step()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await StartAsync(etcd, "2s");
+        using var http = new HttpClient();
+        using var alarm = new StringContent("""{"action":"ACTIVATE","memberID":"1","alarm":"NOSPACE"}""");
+        using var raised = await http.PostAsync(new Uri($"http://{etcd.Members[0].Endpoint}/v3/maintenance/alarm"), alarm);
+        raised.EnsureSuccessStatusCode();
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "no_space"), "all members report the alarm", 60);
+
+        await etcd.EtcdctlAsync(["alarm", "disarm"]);
+
+        (await CollectStepsUntilAsync(exporter, "none")).Should()
+            .NotContainMatch("stop *").And.NotContainMatch("restart *").And.NotContainMatch("* alarm_is_over");
+    }
+
+    [EtcdFact("strace")]
+    public async Task Member_with_a_hung_disk_is_investigated_then_stopped_then_repaired()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await StartAsync(etcd, "500ms");
+        var member = await etcd.GetFollowerAsync();
+
+        await using (await member.DelayWalFsyncAsync(TimeSpan.FromMinutes(5)))
+        {
+            (await CollectStepsUntilAsync(exporter, $"stop {member.Name} disk_hangs")).Should().ContainMatch($"look {member.Name} *");
+            await member.TerminateAsync(TimeSpan.FromSeconds(1));
+        }
+
+        await member.KillAsync();
+        await CollectStepsUntilAsync(exporter, $"repair {member.Name} down_after_disk_stall");
+    }
+
+    [EtcdFact]
+    public async Task Frozen_member_is_restarted_only_while_the_others_form_a_quorum()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await StartAsync(etcd, "500ms");
+        var frozen = await etcd.GetFollowerAsync();
+        var other = etcd.Members.First(m => m != frozen);
+
+        await frozen.FreezeAsync();
+        await CollectStepsUntilAsync(exporter, $"restart {frozen.Name} frozen");
+
+        await other.KillAsync();
+        await CollectStepsUntilAsync(exporter, $"start {other.Name} down");
+        (await exporter.GetPageAsync("/api/v1/status")).Should().NotContain("Restart member");
+    }
+
+    private static async Task<ExporterProcess> StartAsync(EtcdCluster etcd, string interval)
+    {
+        var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", interval, "--probe.timeout", "2s"]);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        return exporter;
+    }
+
+    /// <summary>Polls the first step, formatted as its verb, member and cause, until it is the expected one.</summary>
+    private static async Task<HashSet<string>> CollectStepsUntilAsync(ExporterProcess exporter, string expected)
+    {
+        var steps = new HashSet<string>(StringComparer.Ordinal);
+        await Condition.EventuallyAsync(
+            async () =>
+            {
+                using var response = await exporter.GetAsync("/api/v1/status");
+                var step = JsonNode.Parse(await response.Content.ReadAsStringAsync())!["clusters"]![0]!["first_step"];
+                var text = step is null ? "none" : $"{step["verb"]} {step["member"]} {step["cause"]}";
+                steps.Add(text);
+                return text;
+            },
+            text => text == expected,
+            TimeSpan.FromSeconds(60),
+            $"the first step is: {expected}");
+        return steps;
+    }
+}

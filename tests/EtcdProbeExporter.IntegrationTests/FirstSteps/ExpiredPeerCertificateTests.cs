@@ -1,0 +1,70 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Tests.Etcd.Connection;
+
+namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
+
+[Trait("Category", "faults")]
+public sealed class ExpiredPeerCertificateTests
+{
+    [EtcdFact]
+    public async Task Members_restarted_with_expired_peer_certificates_are_fixed_by_renewal()
+    {
+        using var authority = new TestCertificates();
+        await using var etcd = await StartWithPeerTlsAsync(authority);
+
+        // etcd reads the files at every handshake, and established connections keep working.
+        authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(-1));
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+        await FirstStepQueries.WaitForFindingsAsync(exporter, f => f.Split("expired at").Length == 4, "three certificates have expired");
+
+        await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
+        foreach (var member in etcd.Members)
+        {
+            member.Start();
+        }
+
+        await FirstStepQueries.WaitForFindingsAsync(
+            exporter, f => f.Split('\n').Count(IsNotJoined) == 3, "all members are reported as not joined");
+        FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Match("renew m? peer");
+
+        authority.Sign("peer");
+
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "none", "the cluster has recovered");
+        (await exporter.GetFindingsAsync()).Should().NotContainMatch("*expired*");
+
+        static bool IsNotJoined(string finding) => finding.Contains("is running but has not joined", StringComparison.Ordinal);
+    }
+
+    [EtcdFact]
+    [Trait("EachRelease", "no")]
+    public async Task Renewal_stays_the_first_step_when_one_restarted_member_cannot_rejoin()
+    {
+        using var authority = new TestCertificates();
+        await using var etcd = await StartWithPeerTlsAsync(authority);
+        var follower = await etcd.GetFollowerAsync();
+        authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(-1));
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+        await FirstStepQueries.WaitForFindingsAsync(exporter, f => f.Split("expired at").Length == 4, "three certificates have expired");
+
+        await follower.KillAsync();
+        follower.Start();
+
+        await FirstStepQueries.WaitForFindingsAsync(
+            exporter, f => f.Contains("is running but", StringComparison.Ordinal), "the member is running but does not serve clients");
+        FirstStepQueries.FormatStep(await exporter.GetPageAsync("/api/v1/status")).Should().Match("renew m? peer");
+    }
+
+    private static Task<EtcdCluster> StartWithPeerTlsAsync(TestCertificates authority)
+    {
+        var peer = authority.Sign("peer");
+        return EtcdCluster.StartAsync(
+            3,
+            [
+                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", authority.CaFile,
+                "--peer-client-cert-auth",
+            ]);
+    }
+}

@@ -1,0 +1,40 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
+
+/// <summary>Tests that the first step for a member with a hung disk is stable, both before and after the member is stopped.</summary>
+[Trait("Category", "faults")]
+public sealed class HungDiskStepTests
+{
+    [EtcdFact("strace")]
+    public async Task Stop_is_advised_until_the_member_is_stopped_and_the_next_step_names_the_disk()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await using var recorder = new FirstStepRecorder(exporter);
+        var hung = await etcd.GetFollowerAsync();
+        var healthy = etcd.Members.First(m => m != hung);
+
+        await using (await hung.DelayFdatasyncAsync(TimeSpan.FromMinutes(5)))
+        {
+            await recorder.WaitForAsync(s => s.Action == "stop", "the first step is to stop a member");
+            await recorder.RecordIntervalsAsync(healthy, 12);
+            recorder.Steps.SkipWhile(s => s.Action != "stop").Should()
+                .OnlyContain(s => s.Action == "stop" && s.Target == "member" && s.Member == hung.Name && s.Mentions("disk"));
+            await hung.TerminateAsync(TimeSpan.FromSeconds(1));
+        }
+
+        await hung.KillAsync();
+        await exporter.EventuallyAsync(s => s.State(hung) == "unreachable", "the member is down", 60);
+        await recorder.RecordIntervalsAsync(healthy, 8);
+
+        var step = recorder.Steps[^1];
+        (step.Action, step.Target, step.Member).Should().Be(("repair", "disk", hung.Name), "the step is: {0}", step.Text);
+        step.Text.Should().Contain("disk");
+        recorder.Steps.Should().NotContain(s => s.Action == "start", "the disk has not been repaired")
+            .And.NotContain(s => s.IsDisruptive && (s.Action != "stop" || s.Member != hung.Name));
+    }
+}

@@ -1,0 +1,41 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
+
+/// <summary>Tests the first step when the quota is filled with live keys, which compaction and defragmentation cannot free.</summary>
+[Trait("Category", "faults")]
+[Trait("EachRelease", "no")]
+public sealed class LiveDataQuotaStepTests
+{
+    [EtcdFact]
+    public async Task Quota_filled_with_live_keys_needs_deleting_data_or_a_higher_quota()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "16777216"]);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
+        var member = etcd.Members[0];
+        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy", 60);
+        await using var recorder = new FirstStepRecorder(exporter);
+
+        await FluentActions.Awaiting(() => PutDistinctKeysAsync(member)).Should().ThrowAsync<InvalidOperationException>()
+            .WithMessage("*database space exceeded*");
+        await exporter.EventuallyAsync(s => s.State(member) == "no_space", "the member reports the alarm", 60);
+        await recorder.RecordIntervalsAsync(member, 3);
+
+        var step = await recorder.WaitForAsync(s => s.Mentions("delete"), "the first step is to delete data");
+        (step.Action, step.Target).Should().Be(("free", "space"));
+        step.Text.Should().MatchRegex("(?i)raise.*quota");
+        step.Text[..step.Text.IndexOf("delete", StringComparison.OrdinalIgnoreCase)].Should()
+            .NotMatchRegex(@"(?i)\bdefrag(ment)?\b", "defragmentation frees nothing until data has been deleted");
+        recorder.Steps.Should().NotContain(s => s.IsDisruptive);
+    }
+
+    private static async Task PutDistinctKeysAsync(EtcdMember member)
+    {
+        var value = new string('x', 100_000);
+        for (var i = 0; i < 1000; i++)
+        {
+            await BulkKeys.PutRepeatedlyAsync(member, $"live/{i}", 1, value);
+        }
+    }
+}

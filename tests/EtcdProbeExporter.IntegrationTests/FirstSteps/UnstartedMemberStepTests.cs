@@ -1,0 +1,35 @@
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
+
+/// <summary>Tests the first step when adding a second voting member takes the quorum from a single-member cluster.</summary>
+[Trait("Category", "faults")]
+[Trait("EachRelease", "no")]
+public sealed class UnstartedMemberStepTests
+{
+    [EtcdFact]
+    public async Task Quorum_lost_to_an_added_member_is_restored_by_starting_that_member()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(members: 1);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
+        var first = etcd.Members[0];
+        await exporter.EventuallyAsync(s => s.State(first) == "healthy", "the member is healthy", 60);
+        await using var recorder = new FirstStepRecorder(exporter);
+        var peerAddress = $"127.0.0.1:{Ports.Next()}";
+
+        var added = await etcd.EtcdctlAsync(["member", "add", "m1", "--peer-urls", $"http://{peerAddress}", "-w", "json"]);
+        var id = $"{(ulong)JsonNode.Parse(added)!["member"]!["ID"]!:x}";
+        await exporter.EventuallyAsync(s => s.ClusterMetric("has_leader") == 0, "the cluster has no leader", 60);
+        await recorder.WaitForAsync(s => s.Action == "start", "the first step is to start a member");
+        await recorder.RecordIntervalsAsync(first, 3);
+
+        var step = recorder.Steps[^1];
+        (step.Action, step.Target).Should().Be(("start", "member"));
+        step.Member.Should().NotBe(first.Name, "that member is running");
+        step.Text.Should().ContainAny([id, peerAddress], "a member has no name until it starts");
+        recorder.Steps.Should().NotContain(s => s.IsDisruptive);
+        (await exporter.GetPageAsync("/api/v1/status")).Should().NotContain("member remove", "that command needs a quorum");
+    }
+}

@@ -1,0 +1,221 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Tests.Grafana;
+
+namespace EtcdProbeExporter.IntegrationTests.Grafana;
+
+/// <summary>Evaluates the dashboard queries with promtool, for different numbers and placements of exporters.</summary>
+[Trait("EachRelease", "no")]
+public sealed class DashboardDeploymentTests
+{
+    private const string Job = "exporters";
+    private const string ReferenceJob = "reference";
+
+    private static readonly SimulatedExporter Healthy = new("a:10379");
+    private static readonly SimulatedExporter CutOff = new("z:10379") { States = ["unreachable", "unreachable", "unreachable"] };
+
+    /// <summary>An exporter on a node that is partitioned from the other nodes.</summary>
+    private static readonly SimulatedExporter Partitioned = new("z:10379") { States = ["unresponsive", "unresponsive", "no_leader"] };
+
+    /// <summary>The panels that describe the exporters or their own probes, and therefore show each exporter separately.</summary>
+    private static readonly string[] PerExporterPanels =
+    [
+        "In-flight put age", "Probe failures by reason", "Skipped probes", "Scheduler lag (p99)", "Memory usage", "CPU usage",
+        "WAL fsync latency (p99)",
+    ];
+
+    private static readonly List<(string Panel, string Expression)> Queries =
+    [
+        .. Dashboards.All.SelectMany(dashboard => dashboard.Queries).Select(query => (query.Panel, query.Expression))
+            .Where(query => Regex.IsMatch(query.Expression, @"\b(etcd_probe_|process_(?!(open|max)_fds))")),
+    ];
+
+    private static readonly List<string> Annotations = [.. Dashboards.All.SelectMany(dashboard => dashboard.AnnotationQueries)];
+
+    private static readonly Dictionary<string, SimulatedExporter> Clusters = new()
+    {
+        ["healthy"] = Healthy,
+        ["member down"] = Healthy with { States = ["healthy", "healthy", "unreachable"] },
+        ["member frozen"] = Healthy with { States = ["healthy", "healthy", "unresponsive"] },
+        ["member stalled"] = Healthy with { States = ["healthy", "healthy", "write_stalled"] },
+        ["quorum lost"] = Healthy with { States = ["no_leader", "unreachable", "unreachable"] },
+        ["split brain and alarm"] = Healthy with { SplitBrain = "confirmed", HasAlarm = true },
+    };
+
+    public static TheoryData<string> ClusterNames { get; } = [.. Clusters.Keys];
+
+    [EtcdTheory("promtool")]
+    [MemberData(nameof(ClusterNames))]
+    public async Task Additional_exporters_do_not_change_any_panel_even_if_one_is_cut_off(string cluster)
+    {
+        var first = Clusters[cluster];
+        var (second, third) = (first with { Instance = "b:10379" }, first with { Instance = "c:10379" });
+
+        await AssertSameAsSingleExporterAsync(first, second);
+        await AssertSameAsSingleExporterAsync(first, second, third);
+        await AssertSameAsSingleExporterAsync(first, CutOff);
+        await AssertSameAsSingleExporterAsync(first, second, CutOff with { States = ["unresponsive", "unresponsive", "unresponsive"] });
+    }
+
+    [EtcdFact("promtool")]
+    public Task Exporter_that_reaches_only_one_member_does_not_change_any_panel() =>
+        AssertSameAsSingleExporterAsync(Healthy, Partitioned);
+
+    [EtcdFact("promtool")]
+    public Task No_panel_has_data_without_an_exporter() => RunAsync(
+        [("process_resident_memory_bytes{job=\"exporters\",instance=\"other:9100\"}", "1+0x10")],
+        Queries.Select(query => Expect(query.Panel, Expand(query.Expression), null)));
+
+    [EtcdFact("promtool")]
+    public Task Every_panel_has_data_for_a_healthy_cluster() => RunAsync(
+        [Healthy],
+        [
+            .. Queries.Select(query => Expect(query.Panel, $"absent({Expand(query.Expression)})", null)),
+            .. Values(("Unwritable clusters", 0), ("Clusters with conflicting leaders", 0), ("Unhealthy endpoints", 0), ("Writable", 1)),
+            .. Values(("Split brain", 0), ("Failure tolerance", 1), ("Healthy voters", 3), ("Active alarms", 0)),
+            .. Values(("Time without a leader", 0), ("Probe failures by reason", 0)),
+            Count("Leader", 1, ("leader", "m0 m0:2379")),
+        ]);
+
+    [EtcdFact("promtool")]
+    public Task Panels_report_a_lost_quorum() => RunAsync(
+        [Clusters["quorum lost"], CutOff],
+        [
+            .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Lowest failure tolerance", -1)),
+            .. Values(("Healthy voters", 0), ("Time without a leader", 1), ("Cluster put error ratio", 1)),
+            Count("Leader", 1, ("leader", "none")),
+        ]);
+
+    [EtcdFact("promtool")]
+    public Task Evidence_of_a_split_brain_from_one_exporter_is_shown() => RunAsync(
+        [Healthy, Clusters["split brain and alarm"] with { Instance = "b:10379" }],
+        Values(("Clusters with conflicting leaders", 1), ("Split brain", 3), ("Active alarms", 1)));
+
+    [EtcdFact("promtool")]
+    public Task Leader_in_the_highest_term_is_shown_if_exporters_disagree() => RunAsync(
+        [Healthy, new("b:10379") { Leader = 1, Term = 6 }],
+        [Count("Leader", 1), Count("Leader", 1, ("leader", "m1 m1:2379"))]);
+
+    [EtcdFact("promtool")]
+    public Task Panels_that_need_a_responding_member_have_no_data_if_none_responds() => RunAsync(
+        [CutOff],
+        [
+            .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Failure tolerance", -2)),
+            .. Values(("Clusters with conflicting leaders", null), ("Split brain", null), ("Split-brain state", null), ("Leader", null)),
+            .. Values(("Active alarms", null), ("Time without a leader", null), ("Consistency violations", null)),
+            .. Values(("Member list mismatches", null), ("Leader changes per hour", null), ("Leader and term changes", null)),
+        ]);
+
+    [EtcdTheory("promtool")]
+    [InlineData("127.0.0.1:2379")]
+    [InlineData("localhost:2379")]
+    [InlineData("[::1]:2379")]
+    public Task Sidecars_with_the_same_local_address_are_shown_as_separate_endpoints(string endpoint) => RunAsync(
+        Sidecars(endpoint, "healthy"),
+        [
+            .. Values(("Unhealthy endpoints", 0), ("Healthy voters", 3), ("Leader claims", 1), ("Failure tolerance", null)),
+            .. Queries.Where(query => query.Panel != "Unhealthy endpoints" && Regex.IsMatch(query.Expression, @"by \([^)]*etcd_endpoint"))
+                .Select(query => Expect(query.Panel, $"count({Expand(query.Expression)})", 3)),
+            Count("Endpoint state", 1, ("etcd_endpoint", $"{endpoint} on node2")),
+        ]);
+
+    [EtcdTheory("promtool")]
+    [InlineData("unreachable")]
+    [InlineData("no_leader")]
+    public Task Failed_member_of_one_sidecar_is_shown_and_the_cluster_stays_writable(string state) => RunAsync(
+        Sidecars("127.0.0.1:2379", state),
+        [
+            .. Values(("Unhealthy endpoints", 1), ("Healthy voters", 2), ("Writable", 1), ("Unwritable clusters", 0)),
+            Count("Leader", 1, ("leader", "m0 127.0.0.1:2379")),
+            .. Values(("Time without a leader", 0), ("Cluster put error ratio", 0)),
+            .. Annotations.Where(query => query.Contains("incident", StringComparison.Ordinal))
+                .Select(query => Expect("Incidents", $"count({Expand(query)})", 1)),
+        ]);
+
+    [EtcdFact("promtool")]
+    public Task Exporters_on_one_host_share_their_local_endpoints() => RunAsync(
+        [Sidecars("127.0.0.1:2379", "unreachable")[2], Sidecars("127.0.0.1:2379", "unreachable")[2] with { Instance = "node2:10380" }],
+        [.. Values(("Unhealthy endpoints", 1)), Count("Endpoint state", 1)]);
+
+    private static SimulatedExporter[] Sidecars(string endpoint, string lastState) =>
+    [
+        new("node0:10379") { LocalEndpoint = endpoint, States = ["healthy", null, null] },
+        new("node1:10379") { LocalEndpoint = endpoint, States = [null, "healthy", null] },
+        new("node2:10379") { LocalEndpoint = endpoint, States = [null, null, lastState] },
+    ];
+
+    /// <summary>Compares every query with its result for the first exporter alone, which is scraped under a second job name.</summary>
+    private static Task AssertSameAsSingleExporterAsync(params SimulatedExporter[] exporters)
+    {
+        // Some annotation queries have no job filter, so they get one here.
+        var annotations = Annotations.Select(query => (Panel: "annotation", Expression: Dashboards.UseRegexMatchers(query).Replace(
+            "{etcd_cluster", "{job=~\"$job\",etcd_cluster", StringComparison.Ordinal)));
+        return RunAsync(
+            exporters.SelectMany(exporter => exporter.GetSeries(Job)).Concat(exporters[0].GetSeries(ReferenceJob)),
+            Queries.Concat(annotations).Select(query =>
+            {
+                // The comparison removes NaN, which Grafana shows as missing data.
+                var expected = Expand($"(({query.Expression}) > -Inf)", ReferenceJob);
+                var actual = Expand($"(({query.Expression}) > -Inf)");
+                if (PerExporterPanels.Contains(query.Panel))
+                {
+                    actual = $"({actual} and on (instance) process_cpu_seconds_total{{job=\"{ReferenceJob}\"}})";
+                }
+
+                return Expect(query.Panel, $"({actual} or {expected}) unless abs({actual} - {expected}) < 1e-9", null);
+            }));
+    }
+
+    /// <summary>Expects the first query of each panel to add up to the given value. Null stands for no data.</summary>
+    private static IEnumerable<object> Values(params (string Panel, int? Value)[] panels) =>
+        panels.Select(panel => Expect(panel.Panel, $"round(sum({GetFirstQuery(panel.Panel)}), 0.125)", panel.Value));
+
+    /// <summary>Expects the number of series of a panel, optionally only of those with one label value.</summary>
+    private static object Count(string panel, int count, (string Name, string Value)? label = null)
+    {
+        var filter = label is var (name, value) ? $" and on ({name}) label_replace(vector(1), '{name}', '{value}', '', '')" : "";
+        return Expect(panel, $"count(({GetFirstQuery(panel)}){filter})", count);
+    }
+
+    private static string GetFirstQuery(string panel) => Expand(Queries.First(query => query.Panel == panel).Expression);
+
+    private static string Expand(string query, string job = Job) => Regex.Replace(
+        Dashboards.UseRegexMatchers(query).Replace("$__rate_interval", "4m", StringComparison.Ordinal)
+            .Replace("$job", job, StringComparison.Ordinal),
+        @"\$(instance|etcd_cluster|endpoint)\b",
+        ".+");
+
+    /// <summary>Creates a <c>promql_expr_test</c>. The PromQL comment names the panel in promtool's report.</summary>
+    private static object Expect(string panel, string expression, int? value) => new
+    {
+        expr = $"# {panel}\n{expression}",
+        eval_time = "10m",
+        exp_samples = value is null ? [] : new[] { new { labels = "{}", value } },
+    };
+
+    private static Task RunAsync(SimulatedExporter[] exporters, IEnumerable<object> checks) =>
+        RunAsync(exporters.SelectMany(exporter => exporter.GetSeries(Job)), checks);
+
+    private static async Task RunAsync(IEnumerable<(string Series, string Values)> series, IEnumerable<object> checks)
+    {
+        var test = new
+        {
+            interval = "1m",
+            input_series = series.Select(input => new { series = input.Series, values = input.Values }),
+            promql_expr_test = checks.ToList(),
+        };
+        test.promql_expr_test.Should().NotBeEmpty();
+        var file = Path.GetTempFileName();
+        try
+        {
+            await File.WriteAllTextAsync(file, JsonSerializer.Serialize(new { tests = new[] { test } }));
+            (await RunningProcess.RunAsync("promtool", ["test", "rules", file])).Should().Contain("SUCCESS");
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Membership;
+
+/// <summary>Tests membership changes, learners, and endpoints that do not match the member list.</summary>
+public sealed class MembershipTests
+{
+    [EtcdFact]
+    public async Task Adding_promoting_and_removing_a_learner_causes_no_false_reports()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var file = new ConfigurationFile(
+            $"clusters: [{{ endpoints: [{etcd.Endpoints.Replace(",", ", ", StringComparison.Ordinal)}], discover: true, probe: {{ "
+                + "interval: 1s, timeout: 3s } }]");
+        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
+
+        await using var joining = await etcd.AddLearnerAsync();
+        var withLearner = await exporter.EventuallyAsync(s =>
+                s.ClusterMetric("members", ("role", "learner")) == 1
+                && s.Text.Value("etcd_probe_member_is_learner", ("etcd_endpoint", joining.Endpoint)) == 1, "the learner is discovered", 40);
+
+        (withLearner.ClusterMetric("members", ("role", "voter")), withLearner.ClusterMetric("quorum_size"),
+            withLearner.ClusterMetric("failure_tolerance")).Should()
+            .Be((3, 2, 1));
+        var state = await exporter.EventuallyAsync(
+            s => s.State(joining) == "learner" && s.Success(joining, "get_local") == 1 && s.Success(joining, "status") == 1,
+            "the learner serves serializable reads and status");
+        state.Text.Value("etcd_probe_member_raft_applied_index", ("etcd_endpoint", joining.Endpoint)).Should().BeGreaterThan(0);
+
+        await Condition.EventuallyAsync(
+            () => TryEtcdctlAsync(etcd, "member", "promote", joining.MemberId!), TimeSpan.FromSeconds(30), "the learner is promoted");
+        await exporter.EventuallyAsync(s =>
+                s.ClusterMetric("members", ("role", "voter")) == 4 && s.State(joining) == "healthy" && s.ClusterMetric("quorum_size") == 3
+                && s.ClusterMetric("failure_tolerance") == 1, "the learner is a voting member", 40);
+
+        // Other tests may load the machine enough to make a member slow.
+        (await IncidentQueries.GetAllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("there was no fault");
+        await etcd.EtcdctlAsync(["member", "remove", joining.MemberId!]);
+        var after = await exporter.EventuallyAsync(s =>
+                !s.Series.Any(x => x.Contains(joining.Endpoint, StringComparison.Ordinal))
+                && s.ClusterMetric("members", ("role", "voter")) == 3, "the series of the removed member are gone", 40);
+
+        (after.Violations, after.ClusterFailures("put")).Should().Be((0, 0));
+        after.ClusterMetric("failure_tolerance").Should().Be(1);
+        recorder.SplitBrainStates.Should().Equal("none");
+        (await IncidentQueries.GetAllAsync(exporter)).Where(s => s.Cause.Endpoint != joining.Endpoint && s.Cause.State != "slow").Should()
+            .BeEmpty("the only fault is that the removed member shuts down");
+    }
+
+    /// <summary>One of three members is killed and then replaced.</summary>
+    [EtcdFact]
+    public async Task Replacing_a_killed_member_is_a_single_incident()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        await exporter.EventuallyAsync(s => s.ClusterMetric("failure_tolerance") == 1, "all members are healthy");
+        var lost = await etcd.GetFollowerAsync();
+
+        await lost.KillAsync();
+        await exporter.EventuallyAsync(
+            s => s.State(lost) == "unreachable" && s.ClusterMetric("failure_tolerance") == 0, "the failure tolerance is 0");
+        var incident = await IncidentQueries.WaitForCauseAsync(exporter, lost, "unreachable", "is down");
+        var replacement = await etcd.ReplaceAsync(lost);
+        var after = await exporter.EventuallyAsync(
+            s => s.State(replacement) == "healthy" && s.ClusterMetric("failure_tolerance") == 1
+                && s.Text.Value("etcd_probe_member_info", ("etcd_endpoint", lost.Endpoint), ("member_id", replacement.MemberId!)) == 1,
+            "the new member counts toward quorum",
+            40);
+        var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
+
+        (after.Violations, after.ClusterFailures("put")).Should().Be((0, 0), "a lagging new member is not a consistency violation");
+        recorder.SplitBrainStates.Should().Equal("none");
+        endedIncident.Id.Should().Be(incident.Id);
+        endedIncident.Cause.Endpoint.Should().Be(lost.Endpoint);
+        endedIncident.Cost.NotWritableSeconds.Should().Be(0);
+        endedIncident.EndedBy.Should().MatchRegex( // The member list may not have been refreshed since the new member published its name.
+            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? is (healthy again|no longer \\w+)$");
+        var timeline = endedIncident.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
+            .ToList();
+        timeline.Should().HaveCount(4);
+        timeline[0].Should().StartWith($"{lost.Endpoint} ({lost.Name}) is down");
+        timeline.Should().Contain(endedIncident.EndedBy, "the member may be healthy long before the member list is refreshed");
+        timeline.Where(t => t.StartsWith("member ", StringComparison.Ordinal)).Should().SatisfyRespectively(
+            removed => removed.Should().Be($"member {lost.Name} was removed"),
+            added => added.Should().MatchRegex( // A member has no name until it starts.
+                $"^member ({replacement.MemberId}|{lost.Name}) was added as a voting member$"));
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Endpoint_of_another_cluster_is_foreign_and_confirms_split_brain()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var other = await EtcdCluster.StartAsync(members: 1);
+        var foreign = other.Members[0];
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+
+        var scrape = await exporter.EventuallyAsync(
+            s => s.SplitBrain == "confirmed" && s.State(foreign) == "foreign", "two cluster IDs are reported as split brain", 40);
+
+        scrape.ClusterMetric("cluster_ids").Should().Be(2);
+        scrape.ClusterMetric("member_mismatch", ("kind", "foreign_cluster")).Should().Be(1);
+        (scrape.ClusterMetric("failure_tolerance"), scrape.ClusterMetric("leaders_claimed")).Should()
+            .Be((1, 1), "the foreign member is ignored");
+        scrape.Violations.Should().Be(0, "revisions of different clusters are not compared");
+        etcd.Members.Should().OnlyContain(m => scrape.State(m) == "healthy");
+    }
+
+    [EtcdFact]
+    public async Task Member_probed_through_two_addresses_is_counted_once()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var duplicateEndpoint = etcd.Members[0].Endpoint.Replace("127.0.0.1", "localhost", StringComparison.Ordinal);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"{etcd.Endpoints},{duplicateEndpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+
+        var scrape = await exporter.EventuallyAsync(s =>
+                s.ClusterMetric("member_mismatch", ("kind", "duplicate_member")) == 1
+                && etcd.Members.All(m => s.Attempts(m, "put") >= 5), "the duplicate is counted");
+
+        (
+            scrape.ClusterMetric("leaders_claimed"),
+            scrape.ClusterMetric("cluster_ids"),
+            scrape.ClusterMetric("failure_tolerance"),
+            scrape.ClusterMetric("members_healthy")).Should().Be((1, 1, 1, 3));
+        scrape.Violations.Should().Be(0);
+        recorder.SplitBrainStates.Should().Equal("none");
+    }
+
+    private static async Task<bool> TryEtcdctlAsync(EtcdCluster etcd, params string[] arguments)
+    {
+        try
+        {
+            await etcd.EtcdctlAsync(arguments);
+            return true;
+        }
+        catch (InvalidOperationException)
+        {
+            return false; // The learner is not in sync with the leader yet.
+        }
+    }
+}

@@ -1,0 +1,132 @@
+using System.Globalization;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Outages;
+
+/// <summary>
+/// Tests the NOSPACE and CORRUPT alarms. Both block all writes, and the exporter reports the member that each was raised for.
+/// </summary>
+[Trait("Category", "faults")]
+public sealed class AlarmTests
+{
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Full_database_is_reported_as_no_space_until_defragmented_and_disarmed()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--quota-backend-bytes", "20971520"]);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
+
+        await BulkKeys.FillQuotaAsync(etcd.Members[0]);
+        var during = await exporter.EventuallyAsync(s =>
+                etcd.Members.All(m => s.State(m) == "no_space" && s.Failures(m, "put", "no_space") >= 1)
+                && s.ClusterMetric("writable") == 0, "all members reject writes", 40);
+
+        during.Text.Samples("etcd_probe_member_alarm").Should().NotBeEmpty().And.OnlyContain(s => s.Labels["alarm"] == "NOSPACE");
+        during.Text.Samples("etcd_probe_member_alarm").Select(s => s.Labels["alarm_member_id"]).Should()
+            .BeSubsetOf(during.Text.Samples("etcd_probe_member_info").Select(s => s.Labels["member_id"]));
+        etcd.Members.Should().OnlyContain(m => during.Success(m, "get") == 1 && during.Success(m, "get_local") == 1, "reads still succeed");
+        during.ClusterMetric("success", ("operation", "get")).Should().Be(1);
+
+        var withSkippedPuts = await exporter.EventuallyAsync(s =>
+                etcd.Members.All(m =>
+                s.Text.Value(
+                    "etcd_probe_skipped_total",
+                    ("etcd_endpoint", m.Endpoint),
+                    ("operation", "put"),
+                    ("reason", "alarm")) >= 2), "puts are skipped during the alarm");
+        withSkippedPuts.ClusterFailures("get").Should().Be(0);
+
+        await etcd.EtcdctlAsync(["compact", (await etcd.GetRevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
+        foreach (var member in etcd.Members)
+        {
+            await etcd.EtcdctlAsync(["defrag"], member.Endpoint);
+        }
+
+        await etcd.EtcdctlAsync(["alarm", "disarm"]);
+        var after = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
+        after.Text.Samples("etcd_probe_member_alarm").Should().BeEmpty();
+        after.Violations.Should().Be(0);
+        recorder.SplitBrainStates.Should().Equal("none");
+    }
+
+    [QuotaFact]
+    public async Task Put_result_is_absent_while_the_quota_guard_holds_back_puts_after_a_disarm()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"]);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var member = etcd.Members[0];
+        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy");
+        await BulkKeys.FillQuotaAsync(member);
+        await exporter.EventuallyAsync(
+            s => s.State(member) == "no_space" && s.Success(member, "put") == 0 && s.ClusterMetric("success", ("operation", "put")) == 0,
+            "the member rejects puts",
+            40);
+
+        await etcd.EtcdctlAsync(["alarm", "disarm"]);
+
+        var after = await exporter.EventuallyAsync(
+            s => s.State(member) == "healthy" && s.Success(member, "put") is null
+                && s.ClusterMetric("success", ("operation", "put")) is null && s.ClusterMetric("writable") is null,
+            "the rejected puts are no longer reported");
+        after.Text.Value("etcd_probe_skipped_total", ("etcd_endpoint", member.Endpoint), ("operation", "put"), ("reason", "quota_guard"))
+            .Should().BePositive();
+        after.Success(member, "get").Should().Be(1);
+    }
+
+    [EtcdFact]
+    public async Task Corrupt_alarm_is_reported_with_its_member_until_disarmed()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
+        var id = before.Text.Samples("etcd_probe_member_info")
+            .Single(s => s.Has(("etcd_endpoint", etcd.Members[1].Endpoint))).Labels["member_id"];
+
+        await RaiseAlarmAsync(etcd, "CORRUPT", ulong.Parse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+        var during = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.ClusterMetric("writable") == 0, "all members report the alarm", 40);
+
+        during.Text.Samples("etcd_probe_member_alarm").Should()
+            .OnlyContain(s => s.Labels["alarm"] == "CORRUPT" && s.Labels["alarm_member_id"] == id);
+        etcd.Members.Should().OnlyContain(m => during.Success(m, "get_local") == 1);
+
+        // Without hash_check_interval, the alarm causes one scan. With it, the next scan would start 15 seconds later.
+        var compared = await exporter.EventuallyAsync(
+            s => s.Text.Samples("etcd_probe_cluster_cause_info").Any(c => c.Has(("cause", "data_agree"))), "the hashes match", 40);
+        await exporter.EventuallyAsync(s => CountReads(s) >= CountReads(compared) + 18, "18 more probe intervals", 60);
+        using var http = new HttpClient();
+        (await http.GetStringAsync(new Uri($"http://{etcd.Members[0].Endpoint}/metrics"))).Split('\n')
+            .Should().ContainSingle(line => line.StartsWith("grpc_server_started_total{grpc_method=\"HashKV\"", StringComparison.Ordinal))
+            .Which.Should().EndWith(" 1");
+
+        await etcd.EtcdctlAsync(["alarm", "disarm"]);
+        var after = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
+        (after.SplitBrain, after.Violations).Should().Be(("none", 0));
+
+        double? CountReads(Scrape scrape) =>
+            scrape.Text.Value("etcd_probe_attempts_total", ("operation", "get_local"), ("etcd_endpoint", etcd.Members[0].Endpoint));
+    }
+
+    /// <summary>Raises an alarm through the JSON gateway, because etcdctl can only list and disarm alarms.</summary>
+    internal static async Task RaiseAlarmAsync(EtcdCluster etcd, string alarm, ulong memberId)
+    {
+        using var http = new HttpClient();
+        using var body = new StringContent($$"""{"action":"ACTIVATE","memberID":"{{memberId}}","alarm":"{{alarm}}"}""");
+        (await http.PostAsync(new Uri($"http://{etcd.Members[0].Endpoint}/v3/maintenance/alarm"), body)).EnsureSuccessStatusCode();
+    }
+
+    /// <summary>A test that needs the backend quota in Status responses, which etcd reports since 3.6.</summary>
+    private sealed class QuotaFactAttribute : FactAttribute
+    {
+        public QuotaFactAttribute()
+        {
+            Skip = Tools.GetSkipReason([])
+                ?? (EtcdRelease.IsOlderThan("3.6") ? "releases before 3.6 do not report their quota" : null);
+        }
+    }
+}

@@ -1,0 +1,291 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Outages;
+
+/// <summary>
+/// Injects faults into real members and checks what the exporter reports before, during and after each one. The exporter must recover
+/// without a restart and without dropping a series.
+/// </summary>
+[Trait("Category", "faults")]
+public sealed class FaultTests
+{
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Frozen_follower_shows_before_the_timeout_and_does_not_affect_other_endpoints()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var frozen = await etcd.GetFollowerAsync();
+        var others = etcd.Members.Where(m => m != frozen).ToList();
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+
+        await frozen.FreezeAsync();
+        await exporter.EventuallyAsync(s =>
+                s.InFlight(frozen, "put") > 1
+                && s.Success(frozen, "put") == 1, "the put has been in flight for over a second without failing yet");
+        var during = await exporter.EventuallyAsync(
+            s => s.State(frozen) == "unresponsive"
+                && new[] { "put", "get", "get_local", "status" }.All(
+                    o => s.Failures(frozen, o, "timeout") > before.Failures(frozen, o, "timeout")),
+            "every operation has timed out");
+
+        during.ClusterMetric("failure_tolerance").Should().Be(0);
+        during.Text.Value("etcd_probe_member_raft_term", ("etcd_endpoint", frozen.Endpoint)).Should().BeNull("its term is unknown");
+        foreach (var other in others)
+        {
+            during.TotalFailures(other).Should().Be(before.TotalFailures(other));
+            during.Skipped(other).Should().Be(before.Skipped(other), "other endpoints stay on schedule");
+            during.Attempts(other, "put").Should().BeGreaterThanOrEqualTo(before.Attempts(other, "put") + 3);
+            during.State(other).Should().Be("healthy");
+        }
+
+        during.ClusterFailures("put").Should().Be(before.ClusterFailures("put"), "the cluster probe fails over");
+        during.ClusterFailures("get").Should().Be(before.ClusterFailures("get"));
+        during.ClusterMetric("writable").Should().Be(1);
+        during.ClusterMetric("incident_open").Should().Be(1);
+        var incident = await IncidentQueries.WaitForCauseAsync(
+            exporter, frozen, "unresponsive", "is unresponsive (its process is likely paused or hung)");
+        incident.Cost.NotWritableSeconds.Should().Be(0);
+
+        await frozen.ThawAsync();
+        await WaitUntilRecoveredAsync(exporter, etcd, before);
+        var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
+        endedIncident.Id.Should().Be(incident.Id);
+        endedIncident.EndedBy.Should().StartWith($"{frozen.Endpoint} ({frozen.Name}) ")
+            .And.MatchRegex(@"is (healthy again|no longer \w+)$");
+        (await exporter.ScrapeAsync()).ClusterMetric("incident_open").Should().Be(0);
+    }
+
+    [EtcdFact]
+    public async Task Frozen_leader_is_replaced_without_a_split_brain_report()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var frozen = await etcd.WaitForLeaderAsync();
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+
+        await frozen.FreezeAsync();
+        var during = await exporter.EventuallyAsync(s =>
+                s.State(frozen) == "unresponsive" && s.ClusterMetric("leader_changes_total") == 1
+                && s.ClusterMetric("has_leader") == 1, "another member is the leader");
+
+        during.SplitBrain.Should().Be("none");
+        during.ClusterMetric("leaders_claimed").Should().Be(1);
+        during.ClusterMetric("term_changes_total").Should().Be(1);
+        during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
+            .NotBe(frozen.Endpoint);
+        var incident = await IncidentQueries.WaitForCauseAsync(exporter, frozen, "unresponsive", "is unresponsive");
+        incident.Timeline.Should()
+            .Contain(e => e.Before == frozen.Name && e.Text.Contains(" is the leader at term ", StringComparison.Ordinal));
+
+        await frozen.ThawAsync();
+        var after = await WaitUntilRecoveredAsync(exporter, etcd, before);
+        after.SplitBrain.Should().Be("none");
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Killed_member_is_unreachable_without_skipped_probes_and_recovers()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var killed = await etcd.GetFollowerAsync();
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+
+        await killed.KillAsync();
+        var during = await exporter.EventuallyAsync(s => s.State(killed) == "unreachable", "the endpoint is unreachable");
+        var later = await exporter.EventuallyAsync(
+            s => s.Failures(killed, "put", "connect") >= during.Failures(killed, "put", "connect") + 3, "three more puts were refused");
+
+        later.Skipped(killed).Should().Be(during.Skipped(killed), "a refused connection fails well within one interval");
+        later.InFlight(killed, "put").Should().BeLessThan(0.5);
+        later.ClusterMetric("failure_tolerance").Should().Be(0);
+        later.ClusterMetric("member_mismatch", ("kind", "not_probed")).Should().Be(0, "a member that is down is still probed");
+        later.ClusterFailures("put").Should().Be(before.ClusterFailures("put"));
+        await IncidentQueries.WaitForCauseAsync(exporter, killed, "unreachable", "is down");
+
+        killed.Start();
+        await WaitUntilRecoveredAsync(exporter, etcd, before);
+    }
+
+    [EtcdFact]
+    public async Task Last_surviving_member_serves_only_serializable_reads_and_status()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var survivor = etcd.Members[0];
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+
+        await etcd.Members[1].KillAsync();
+        await exporter.EventuallyAsync(s => s.State(etcd.Members[1]) == "unreachable", "the first killed member is unreachable");
+        await etcd.Members[2].KillAsync();
+        var during = await exporter.EventuallyAsync(
+            s => s.State(survivor) == "no_leader" && s.Success(survivor, "put") == 0 && s.Success(survivor, "get") == 0
+                && s.ClusterMetric("success", ("operation", "put")) == 0 && s.ClusterMetric("success", ("operation", "get")) == 0
+                    && s.ClusterMetric("writable") == 0,
+            "linearizable operations fail");
+
+        during.Success(survivor, "get_local").Should().Be(1);
+        during.Success(survivor, "status").Should().Be(1);
+        during.Text.Value("etcd_probe_member_has_leader", ("etcd_endpoint", survivor.Endpoint)).Should().Be(0);
+        during.ClusterMetric("has_leader").Should().Be(0);
+        during.Text.Samples("etcd_probe_cluster_leader_info").Should().BeEmpty();
+        during.ClusterMetric("failure_tolerance").Should().Be(-1, "one returning member is enough");
+        (during.ClusterMetric("members_answering"), during.ClusterMetric("members_healthy")).Should().Be((1, 0));
+        await exporter.EventuallyAsync(
+            s => s.ClusterMetric("leaderless_seconds_total") > during.ClusterMetric("leaderless_seconds_total"),
+            "leaderless time increases");
+        var incident =
+            await IncidentQueries.WaitForCauseAsync(exporter, etcd.Members[1], "unreachable", "is down. m2 has the same problem");
+        incident.Cost.NotWritableSeconds.Should().BePositive();
+        incident.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
+
+        etcd.Members[1].Start();
+        etcd.Members[2].Start();
+        await WaitUntilRecoveredAsync(exporter, etcd, before);
+    }
+
+    [EtcdFact("strace")]
+    [Trait("Run", "quick")]
+    public async Task Follower_with_stalled_WAL_is_write_stalled_while_the_cluster_stays_writable()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var stalled = await etcd.GetFollowerAsync();
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+
+        await using (await stalled.DelayWalFsyncAsync(TimeSpan.FromSeconds(60)))
+        {
+            var during = await exporter.EventuallyAsync(s =>
+                    s.State(stalled) == "write_stalled" && s.Failures(stalled, "put", "timeout") >= 1
+                    && s.Failures(stalled, "get", "timeout") >= 1,
+                "puts and linearizable gets time out on the stalled member");
+            during.SplitBrain.Should().Be("none");
+            during.ClusterMetric("writable").Should().Be(1);
+            during.ClusterMetric("failure_tolerance").Should().Be(0);
+            during.ClusterFailures("put").Should().Be(before.ClusterFailures("put"));
+            during.ClusterMetric("leader_changes_total").Should().Be(0);
+            foreach (var operation in new[] { "get_local", "status" })
+            {
+                during.Success(stalled, operation).Should().Be(1, "{0} needs no disk", operation);
+                during.Failures(stalled, operation, "timeout").Should()
+                    .Be(before.Failures(stalled, operation, "timeout"), "{0} needs no disk", operation);
+            }
+
+            foreach (var other in etcd.Members.Where(m => m != stalled))
+            {
+                during.TotalFailures(other).Should().Be(before.TotalFailures(other));
+                during.Skipped(other).Should().Be(before.Skipped(other));
+            }
+        }
+
+        await WaitUntilRecoveredAsync(exporter, etcd, before);
+    }
+
+    [EtcdTheory("strace")]
+    [InlineData(true)]
+    [InlineData(false)]
+    [Trait("Run", "quick")]
+    public async Task Leader_with_stalled_disk_is_at_worst_a_stale_leader(bool walOnly)
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var stalled = await etcd.WaitForLeaderAsync();
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+        var splitBrainStates = new HashSet<string>();
+
+        var delay = TimeSpan.FromSeconds(60);
+        await using (walOnly ? await stalled.DelayWalFsyncAsync(delay) : await stalled.DelayFdatasyncAsync(delay))
+        {
+            var during = await exporter.EventuallyAsync(s =>
+                {
+                    splitBrainStates.Add(s.SplitBrain);
+                    return s.State(stalled) == "write_stalled" && s.ClusterMetric("leader_changes_total") == 1
+                        && s.ClusterMetric("success", ("operation", "put")) == 1
+                            && etcd.Members.Where(m => m != stalled).All(m => s.State(m) == "healthy")
+                        && ((s.Success(stalled, "status") == 0 && !walOnly) || s.SplitBrain == "stale_leader");
+                },
+                "the other members have a new leader, and the old leader is stale or unresponsive",
+                30);
+
+            during.ClusterMetric("failure_tolerance").Should().Be(0);
+            during.ClusterMetric("writable").Should().Be(1);
+            during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
+                .NotBe(stalled.Endpoint);
+            var incident = await IncidentQueries.WaitForCauseAsync(exporter, stalled, "write_stalled", "cannot write its WAL to disk");
+            incident.Cause.Stall.Should().BeOneOf(walOnly ? ["log"] : ["log", "disk"], "the WAL stall is detected first");
+            await Condition.EventuallyAsync(
+                () => IncidentQueries.GetLatestAsync(exporter),
+                i => i!.Sentence.Contains($"Writes through {stalled.Name} have failed for ", StringComparison.Ordinal),
+                TimeSpan.FromSeconds(30),
+                "the headline reports failed writes through the stalled member");
+            if (during.SplitBrain == "stale_leader")
+            {
+                during.ClusterMetric("leaders_claimed").Should().Be(2);
+                during.ClusterMetric("leaders_claimed_in_max_term").Should().Be(1);
+                during.ClusterMetric("term_spread").Should().BeGreaterThanOrEqualTo(1, "a split vote adds a term");
+                exporter.Log.Should().Contain($"stale leader: {stalled.Name} ({stalled.Endpoint}) at term");
+            }
+
+            await Condition.ThroughoutAsync(
+                TimeSpan.FromSeconds(5), async () => splitBrainStates.Add((await exporter.ScrapeAsync()).SplitBrain));
+        }
+
+        var after = await WaitUntilRecoveredAsync(exporter, etcd, before);
+        after.Violations.Should().Be(0);
+        splitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
+    }
+
+    [EtcdFact]
+    public async Task Rolling_restart_reports_no_consistency_violation_or_split_brain()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var before = await WaitUntilHealthyAsync(exporter, etcd);
+        var splitBrainStates = new HashSet<string>();
+
+        foreach (var member in etcd.Members)
+        {
+            await member.StopAsync();
+            await exporter.EventuallyAsync(s =>
+                {
+                    splitBrainStates.Add(s.SplitBrain);
+                    return s.State(member) == "unreachable";
+                },
+                "the member is down");
+            member.Start();
+            await exporter.EventuallyAsync(s =>
+                {
+                    splitBrainStates.Add(s.SplitBrain);
+                    return etcd.Members.All(m => s.State(m) == "healthy");
+                },
+                "all members are healthy again",
+                40);
+        }
+
+        var after = await WaitUntilRecoveredAsync(exporter, etcd, before);
+        after.Violations.Should().Be(0);
+        splitBrainStates.Should().NotContain("suspected").And.NotContain("confirmed");
+    }
+
+    private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>
+            etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1
+            && s.ClusterMetric("failure_tolerance") == (etcd.Members.Count - 1) / 2
+            && s.ClusterMetric("success", ("operation", "get")) == 1,
+        "the cluster is healthy",
+        40);
+
+    /// <summary>Waits until the cluster is healthy and every series from before the fault is present again.</summary>
+    private static async Task<Scrape> WaitUntilRecoveredAsync(ExporterProcess exporter, EtcdCluster etcd, Scrape before)
+    {
+        await WaitUntilHealthyAsync(exporter, etcd);
+
+        // Member series come from the status probe, which may be the last probe to recover. Two metrics are excluded because their labels
+        // may change: the leader, and the storage version, which a new member of etcd 3.6 or later raises a few seconds after it starts.
+        var stableSeries = before.Series.Where(
+            s => !s.Contains("leader_info", StringComparison.Ordinal) && !s.Contains("storage_info", StringComparison.Ordinal)).ToList();
+        return await exporter.EventuallyAsync(
+            s => !stableSeries.Except(s.Series).Any(), $"every series is back: {string.Join(' ', stableSeries)}");
+    }
+}

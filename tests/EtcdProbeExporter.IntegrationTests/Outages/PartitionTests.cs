@@ -1,0 +1,102 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Outages;
+
+/// <summary>Tests network partitions between members while clients can still reach every member.</summary>
+[Trait("Category", "faults")]
+public sealed class PartitionTests
+{
+    [RootFact("ip")]
+    public async Task Partitioned_leader_is_never_reported_as_split_brain()
+    {
+        await using var etcd = await NamespacedCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "1s", "--probe.timeout", "3s"]);
+        string GetState(Scrape scrape, string endpoint) =>
+            scrape.Text.Samples("etcd_probe_endpoint_state")
+                .Single(s => s.Has(("etcd_endpoint", endpoint)) && s.Value == 1).Labels["state"];
+        bool AreAllHealthy(Scrape scrape) => etcd.Endpoints.All(e => GetState(scrape, e) == "healthy");
+        await exporter.EventuallyAsync(AreAllHealthy, "all members are healthy");
+        var oldLeader = await etcd.WaitForLeaderAsync();
+        await using var recorder = ScrapeRecorder.Start(exporter);
+
+        await etcd.PartitionAsync(oldLeader);
+        var during = await exporter.EventuallyAsync(
+            s => etcd.Endpoints.All(e => GetState(s, e) == (e == etcd.Endpoints[oldLeader] ? "no_leader" : "healthy"))
+                && s.Text.Samples("etcd_probe_cluster_leader_info")
+                    .Any(l => l.Labels["leader_endpoint"] is { Length: > 0 } current && current != etcd.Endpoints[oldLeader]),
+            "the other members follow a new leader, and the old leader has stepped down",
+            40);
+
+        during.ClusterMetric("writable").Should().Be(1);
+        during.ClusterMetric("failure_tolerance").Should().Be(0);
+        during.ClusterMetric("leaders_claimed").Should().Be(1);
+
+        var incident = await Condition.EventuallyAsync(
+            () => IncidentQueries.GetLatestAsync(exporter),
+            i => i?.Cause.Endpoint == etcd.Endpoints[oldLeader]
+                && Regex.IsMatch(i.Sentence, @"^m[0-9] has no leader\. .*Writes through m[0-9] have failed for "),
+            TimeSpan.FromSeconds(30),
+            "the incident names the partitioned member and reports failed writes through it");
+        incident!.Cost.Endpoints.Should().Contain(e => e.Endpoint == etcd.Endpoints[oldLeader]);
+
+        await etcd.HealAsync(oldLeader);
+        var after = await exporter.EventuallyAsync(
+            s => AreAllHealthy(s) && s.SplitBrain == "none" && s.ClusterMetric("term_spread") == 0, "the cluster has recovered", 60);
+
+        after.Violations.Should().Be(0);
+        after.ClusterMetric("failure_tolerance").Should().Be(1);
+        recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
+    }
+
+    /// <summary>
+    /// Without pre-vote, a member that loses its peers persists a new term. If that write hangs, the member never learns of a new leader.
+    /// </summary>
+    [EtcdFact("strace")]
+    public async Task Disk_stall_during_an_election_is_not_misclassified_as_a_partition()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--pre-vote=false"]);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "2s"]);
+        var member = await etcd.GetFollowerAsync();
+        var others = etcd.Members.Where(other => other != member).ToList();
+        bool HasSeries(Scrape scrape, string metric, string label, string value) =>
+            scrape.Text.Samples(metric).Any(s => s.Has(("etcd_endpoint", member.Endpoint), (label, value)) && s.Value == 1);
+        await exporter.EventuallyAsync(s => HasSeries(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member is healthy");
+
+        await Task.WhenAll(others.Select(other => other.KillAsync()));
+        await exporter.EventuallyAsync(s => HasSeries(s, "etcd_probe_endpoint_state", "state", "no_leader"), "the member has no leader");
+        var (elections, sinceLastElection) = (0, new Stopwatch());
+        await using (await member.DelayWalFsyncAsync(TimeSpan.FromMinutes(5)))
+        {
+            sinceLastElection.Start();
+            await Condition.EventuallyAsync(
+                () => Task.FromResult(HasStoppedCampaigning()), hasStopped => hasStopped, TimeSpan.FromSeconds(30),
+                "the member stops campaigning");
+            others.ForEach(other => other.Start());
+
+            var during = await exporter.EventuallyAsync(
+                s => HasSeries(s, "etcd_probe_endpoint_cause_info", "cause", "disk_hangs"), "the cause is disk_hangs", 40);
+            HasSeries(during, "etcd_probe_endpoint_state", "state", "write_stalled").Should().BeTrue();
+            during.Text.Samples("etcd_probe_member_has_leader").Single(s => s.Has(("etcd_endpoint", member.Endpoint))).Value.Should().Be(0);
+            var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]);
+            check.Output.Should().Contain($"{member.Name} cannot write its WAL to disk");
+        }
+
+        await exporter.EventuallyAsync(s => HasSeries(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member has recovered", 60);
+
+        // The member becomes a candidate every one or two seconds, until persisting a term hangs.
+        bool HasStoppedCampaigning()
+        {
+            if (Regex.Count(member.Log, "became candidate") is var current && current != elections)
+            {
+                (elections, sinceLastElection) = (current, Stopwatch.StartNew());
+            }
+
+            return sinceLastElection.Elapsed > TimeSpan.FromSeconds(4);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Probing;
+
+/// <summary>Tests the lease that the exporter holds through each endpoint, against real members.</summary>
+public sealed class LeaseTests
+{
+    /// <summary>A follower forwards lease renewals to the leader over HTTP, whereas writes use the raft streams.</summary>
+    [RootFact("ip", "nft")]
+    public async Task Followers_that_cannot_forward_renewals_are_healthy_but_report_not_renewed()
+    {
+        await using var etcd = await NamespacedCluster.StartAsync();
+        var leader = await etcd.WaitForLeaderAsync();
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "1s", "--probe.timeout", "2s"]);
+        string? GetLeaseProblem(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_lease_info")
+            .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Labels["trouble"];
+
+        await exporter.EventuallyAsync(
+            s => s.Text.Samples("etcd_probe_success").Count(o => o.Has(("operation", "lease")) && o.Value == 1) == 3, "leases are renewed");
+
+        await etcd.DropLeaseRenewalsAsync(leader);
+        var during = await exporter.EventuallyAsync(
+            s => Enumerable.Range(0, 3).All(i => GetLeaseProblem(s, i) == (i == leader ? null : "not_renewed")),
+            "only the leader renews leases",
+            60);
+
+        during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
+            .Equal("healthy", "healthy", "healthy");
+        (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("critical EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
+            .HaveCount(2).And.OnlyContain(f => f.Contains(
+                " is not renewing leases, although it accepts writes: keep-alives fail (timeout after 2", StringComparison.Ordinal));
+
+        await etcd.ClearPacketFiltersAsync(leader);
+        await exporter.EventuallyAsync(s => Enumerable.Range(0, 3).All(i => GetLeaseProblem(s, i) is null), "leases are renewed again", 60);
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Revoked_leases_are_reported_as_ended_early_and_shutdown_revokes_all_leases()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var leases = await Condition.EventuallyAsync(
+            () => ListLeasesAsync(etcd),
+            l => l.Count == 6,
+            TimeSpan.FromSeconds(20),
+            "each endpoint has one renewed lease and one that is left to expire");
+
+        foreach (var lease in leases)
+        {
+            await RunEtcdctlAsync(etcd, "lease", "revoke", lease);
+        }
+
+        await exporter.EventuallyAsync(
+            s => s.Text.Samples("etcd_probe_endpoint_lease_info").Select(i => i.Labels["trouble"])
+                .SequenceEqual(Enumerable.Repeat("ended_early", 3)),
+            "the revoked leases are reported as ended_early");
+        (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("warning EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
+            .HaveCount(3);
+        await Condition.EventuallyAsync(() => ListLeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(20), "new leases are granted");
+
+        (await exporter.StopAsync()).Should().Be(0);
+        (await ListLeasesAsync(etcd)).Should().BeEmpty();
+    }
+
+    private static async Task<IReadOnlyList<string>> ListLeasesAsync(EtcdCluster etcd) =>
+        [.. (await RunEtcdctlAsync(etcd, "lease", "list")).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
+
+    private static Task<string> RunEtcdctlAsync(EtcdCluster etcd, params string[] arguments) => RunningProcess.RunAsync(
+        EtcdRelease.UnderTest.Etcdctl,
+        ["--endpoints", etcd.Endpoints, .. arguments],
+        new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
+}

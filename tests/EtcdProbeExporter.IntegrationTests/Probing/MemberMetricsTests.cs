@@ -1,0 +1,127 @@
+using System.Text.Json;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Probing;
+
+/// <summary>Tests the figures that the exporter derives from the metrics of real members.</summary>
+public sealed class MemberMetricsTests
+{
+    /// <summary>The names and bucket bounds of etcd's metrics depend on the release.</summary>
+    [EtcdFact("strace")]
+    public async Task Check_reports_the_figures_of_slow_disks_and_the_slow_puts()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var first = await etcd.Members[0].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
+        await using var second = await etcd.Members[1].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
+        await using var third = await etcd.Members[2].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
+
+        // etcd records the first peer RTT five seconds after it starts.
+        var (code, output, _) = await Condition.EventuallyAsync(
+            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]),
+            run => GetFigures(run.Output).All(member => member.ValueKind == JsonValueKind.Object
+                && member.GetProperty("peer_round_trip_p99_seconds").ValueKind == JsonValueKind.Number),
+            TimeSpan.FromSeconds(60),
+            "all members report a peer RTT");
+
+        code.Should().Be(1);
+        output.Should().Contain("WAL fsync is slow on all members").And.Contain("puts through");
+        GetFigures(output).Should().HaveCount(3).And.AllSatisfy(member =>
+        {
+            member.GetProperty("wal_fsync_p99_seconds").GetDouble().Should().BeGreaterThan(0.08);
+            member.GetProperty("backend_commit_p99_seconds").GetDouble().Should().BeGreaterThan(0.16, "a commit has two fsyncs");
+            string[] others = ["window_seconds", "cpu_cores", "resident_memory_bytes", "writes_per_second", "open_files", "max_open_files"];
+            others.Should().AllSatisfy(name => member.GetProperty(name).GetDouble().Should().BePositive(name));
+            member.GetProperty("leader_changes").ValueKind.Should().Be(JsonValueKind.Number);
+        });
+    }
+
+    [EtcdFact]
+    public async Task Database_that_is_full_of_old_revisions_needs_compaction()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"]);
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", 170, new string('x', 100_000));
+
+        await Condition.EventuallyAsync(
+            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]),
+            run => run.Output.Contains("\"not_compacted\"", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(20),
+            "the cause is not_compacted");
+    }
+
+    /// <summary>Such a member responds only to MemberList, so check never learns what kind of server it is.</summary>
+    [EtcdFact("strace")]
+    [Trait("EachRelease", "no")]
+    public async Task Check_has_the_figures_of_a_member_whose_disk_blocks_Status()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var member = await etcd.GetFollowerAsync();
+        await using var hang = await member.DelayBackendFsyncAsync(TimeSpan.FromMinutes(5));
+        await etcd.EtcdctlAsync(["put", "a", "b"], etcd.Members.First(other => other != member).Endpoint);
+
+        var (_, output, _) = await Condition.EventuallyAsync(
+            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]),
+            run => run.Output.Contains("\"kind\": null", StringComparison.Ordinal),
+            TimeSpan.FromSeconds(60),
+            "Status is blocked");
+
+        GetFigures(output).Should().HaveCount(3).And.OnlyContain(figures => figures.ValueKind == JsonValueKind.Object, output);
+    }
+
+    /// <summary>Other clients keep the backend committing, so every read waits for the disk.</summary>
+    [EtcdFact("strace")]
+    [Trait("EachRelease", "no")]
+    public async Task Puts_that_wait_seconds_for_the_disk_make_the_endpoint_slow_without_a_timeout()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        var member = etcd.Members[0];
+        await using var delay = await member.DelayFdatasyncAsync(TimeSpan.FromSeconds(1.1));
+        await using var load = LoadGenerator.Start(etcd, clients: 4);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "6s", "--probe.timeout", "20s"]);
+
+        var scrape = await exporter.EventuallyAsync(s => s.State(member) == "slow", "the endpoint is slow", seconds: 90);
+
+        scrape.Failures(member, "put", "timeout").Should().Be(0);
+        (await exporter.GetFindingsAsync()).Should().Contain(text => text.Contains("puts took a second or more", StringComparison.Ordinal));
+    }
+
+    [EtcdFact]
+    [Trait("EachRelease", "no")]
+    public async Task Relayed_scrapes_update_the_figures_between_the_exporters_own_samples()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", etcd.Endpoints]);
+
+        // The exporter itself samples at the start, five seconds later, and then not for a minute.
+        await Condition.EventuallyAsync(
+            async () =>
+            {
+                await exporter.GetPageAsync($"/etcd/metrics?cluster=default&endpoint={etcd.Members[0].Endpoint}");
+                return GetFigures(await exporter.GetPageAsync("/api/v1/status")) is [{ ValueKind: JsonValueKind.Object } member]
+                    && member.GetProperty("window_seconds") is { ValueKind: JsonValueKind.Number } window && window.GetDouble() > 9;
+            },
+            TimeSpan.FromSeconds(40),
+            "the window grows");
+    }
+
+    [EtcdFact]
+    [Trait("EachRelease", "no")]
+    public async Task Unreadable_metrics_are_reported_with_the_setting_and_fail_nothing()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        await using var file = new ConfigurationFile(
+            $"clusters: [{{name: a, endpoints: [{{url: '{etcd.Endpoints}', metrics_url: 'http://{etcd.Endpoints}/missing'}}]}}]");
+
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path]);
+
+        code.Should().Be(0, output);
+        output.Should().Contain("HTTP 404").And.Contain("metrics_url");
+    }
+
+    private static List<JsonElement> GetFigures(string status) =>
+    [
+        .. JsonElement.Parse(status).GetProperty("clusters")[0].GetProperty("endpoints").EnumerateArray()
+            .Select(endpoint => endpoint.GetProperty("member_metrics")),
+    ];
+}

@@ -1,0 +1,104 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Probing;
+
+/// <summary>Tests the watch on the cluster probe key through every endpoint.</summary>
+public sealed class WatchTests
+{
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Every_acknowledged_cluster_put_is_delivered_through_every_endpoint()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+
+        var scrape =
+            await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 5), "five events per endpoint", 40);
+
+        foreach (var member in etcd.Members)
+        {
+            scrape.Success(member, "watch").Should().Be(1);
+            CountWatchFailures(scrape, member).Should().Be(0);
+            scrape.Attempts(member, "watch").Should()
+                .BeInRange(CountDeliveredEvents(scrape, member), CountDeliveredEvents(scrape, member) + 1);
+        }
+    }
+
+    [EtcdFact]
+    public async Task Watch_through_a_frozen_member_times_out_and_resumes_after_recovery()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
+        var frozen = await etcd.GetFollowerAsync();
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive", 40);
+
+        await frozen.FreezeAsync();
+        var during = await exporter.EventuallyAsync(s => s.Failures(frozen, "watch", "timeout") >= 3, "watch events time out");
+
+        during.Success(frozen, "watch").Should().Be(0);
+        foreach (var other in etcd.Members.Where(m => m != frozen))
+        {
+            CountWatchFailures(during, other).Should().Be(CountWatchFailures(before, other));
+            CountDeliveredEvents(during, other).Should().BeGreaterThan(CountDeliveredEvents(before, other));
+        }
+
+        await frozen.ThawAsync();
+        await exporter.EventuallyAsync(
+            s => s.Success(frozen, "watch") == 1 && CountDeliveredEvents(s, frozen) > CountDeliveredEvents(during, frozen) + 2,
+            "watch events arrive again", 40);
+    }
+
+    [EtcdFact]
+    public async Task Watch_resumes_after_a_leader_kill_and_a_compaction()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive", 40);
+        var killed = await etcd.WaitForLeaderAsync();
+
+        await killed.KillAsync();
+        var down = await exporter.EventuallyAsync(s => CountWatchFailures(s, killed) >= 2, "its watch probe fails", 40);
+        down.Failures(killed, "watch", "connect").Should().BeGreaterThan(0, "the failure reason is that of the broken stream");
+
+        // While the member is down, compact the revisions from which its watch would resume.
+        var revision = await etcd.GetRevisionAsync();
+        await etcd.EtcdctlAsync(["compact", revision.ToString(System.Globalization.CultureInfo.InvariantCulture)],
+            string.Join(',', etcd.Members.Where(m => m != killed).Select(m => m.Endpoint)));
+        killed.Start();
+
+        await exporter.EventuallyAsync(s =>
+                etcd.Members.All(
+                    m => s.Success(m, "watch") == 1 && CountDeliveredEvents(s, m) > CountDeliveredEvents(down, m) + 2),
+                "events arrive through all endpoints again", 40);
+    }
+
+    [EtcdFact]
+    public async Task Watch_resumes_from_the_lower_revision_after_a_restore()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "ahead of the snapshot", 300);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive", 40);
+        await ClusterRestore.RestoreAsync(etcd, snapshot);
+        var restored = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+        var restoredRevision = await etcd.GetRevisionAsync();
+        await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= CountDeliveredEvents(restored, m) + 3 && s.Success(m, "watch") == 1),
+            "watch events arrive again",
+            40);
+
+        (await etcd.GetRevisionAsync()).Should()
+            .BeLessThan(restoredRevision + 200, "the test must finish before the revision catches up with the one from before the restore");
+        etcd.Members.SelectMany(recorder.GetStates).Should().NotContain("watch_stalled");
+    }
+
+    private static double CountDeliveredEvents(Scrape scrape, EtcdMember member) =>
+        scrape.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", member.Endpoint)) ?? 0;
+
+    private static double CountWatchFailures(Scrape scrape, EtcdMember member) => scrape.Text.Samples("etcd_probe_failures_total")
+        .Where(s => s.Has(("etcd_endpoint", member.Endpoint), ("operation", "watch"))).Sum(s => s.Value);
+}

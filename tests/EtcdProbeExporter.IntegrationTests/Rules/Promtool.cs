@@ -1,0 +1,28 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests;
+
+namespace EtcdProbeExporter.IntegrationTests.Rules;
+
+/// <summary>Runs the rule tests in rules/tests with promtool.</summary>
+internal static class Promtool
+{
+    /// <summary>The distribution's promtool, which is the oldest supported release.</summary>
+    public const string Oldest = "promtool";
+
+    /// <summary>The promtool that eng/fetch-newer.sh unpacks.</summary>
+    public static string Newest => Path.Combine(Repository.Root, "artifacts/promtool-new/usr/bin/promtool");
+
+    public static string TestsDirectory => Path.Combine(Repository.Root, "rules", "tests");
+
+    /// <summary>
+    /// Returns the names of the test files. Each file is its own test case, because all of them together exceed the test runner's hang
+    /// timeout on a busy machine.
+    /// </summary>
+    public static TheoryData<string> GetTestFiles() =>
+        [.. Directory.GetFiles(TestsDirectory, "*.test.yml").Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
+
+    /// <summary>Returns promtool's output, or throws if a test fails.</summary>
+    public static Task<string> TestRulesAsync(string promtool, string file) =>
+        // promtool spends much of its time on garbage collection, although its heap is small.
+        RunningProcess.RunAsync("env", ["GOGC=400", promtool, "test", "rules", file], timeout: TimeSpan.FromMinutes(30));
+}

@@ -1,0 +1,136 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Runbooks;
+
+/// <summary>
+/// Runs every <see cref="RunbookSnippet"/> against real etcd, Prometheus and Alertmanager and a running exporter. A new command is picked
+/// up automatically, and fails until <see cref="RunbookShell"/> knows its programs.
+/// </summary>
+public sealed class RunbookCommandTests
+{
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
+
+    [EtcdFact("amtool", "curl", "ip", "openssl", "prometheus", "prometheus-alertmanager", "ps", "ss", "tc", "top")]
+    public async Task Every_runbook_command_runs_as_written()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var tls = await EtcdCluster.StartAsync(1, ["--auto-tls"], "https");
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await using var prometheus = await PrometheusProcess.StartAsync(exporter);
+        using var shell = await RunbookShell.CreateAsync(etcd.Release);
+        var alertmanagerAddress = $"127.0.0.1:{Ports.Next()}";
+        await using var alertmanager = await StartAlertmanagerAsync(shell.WorkingDirectory, alertmanagerAddress);
+        await Condition.EventuallyAsync(async () => (await prometheus.QueryAsync("vector(1)")).Count > 0, WaitTimeout, "Prometheus is up");
+        foreach (var podNamespace in (string[])["kube-system", "openshift-etcd"])
+        {
+            var podLogs = Directory.CreateDirectory(Path.Combine(shell.WorkingDirectory, $"{podNamespace}_etcd-node-1_uid/etcd"));
+            await File.WriteAllTextAsync(Path.Combine(podLogs.FullName, "0.log"), etcd.Members[0].Log);
+        }
+
+        await File.WriteAllTextAsync(
+            Path.Combine(shell.WorkingDirectory, "audit.log"),
+            """{"kind":"Event","stage":"ResponseComplete","requestURI":"/api/v1/pods","verb":"list","user":{"username":"admin"}}""");
+
+        var problems = new ConcurrentQueue<string>();
+        var commands = RunbookSnippet.All.ToLookup(command => command.Text.Contains("MEMBER_ID", StringComparison.Ordinal));
+        commands[false].Should().HaveCountGreaterThan(50);
+
+        // The watch takes longest, so it starts first.
+        await Parallel.ForEachAsync(
+            commands[false].OrderByDescending(command => command.Text.Contains(" watch ", StringComparison.Ordinal)),
+            new ParallelOptions { MaxDegreeOfParallelism = 3 },
+            async (command, _) => problems.Enqueue(await RunAsync(command, "")));
+
+        // These commands change the leader or the membership, which would disturb the others.
+        await using var learner = await etcd.AddLearnerAsync();
+        foreach (var command in commands[true])
+        {
+            if (command.Text.Contains(" promote ", StringComparison.Ordinal))
+            {
+                await Condition.EventuallyAsync(
+                    () => RunAsync(command, learner.MemberId!), problem => problem.Length == 0, WaitTimeout, "the learner is promoted");
+            }
+            else
+            {
+                var follower = await EtcdCluster.GetMemberIdAsync(await etcd.GetFollowerAsync());
+                problems.Enqueue(await RunAsync(command, $"{ulong.Parse(follower!, CultureInfo.InvariantCulture):x}"));
+            }
+        }
+
+        string.Concat(problems).Should().BeEmpty();
+
+        async Task<string> RunAsync(RunbookSnippet command, string memberId)
+        {
+            var endpoint = (command.Text.Contains("openssl", StringComparison.Ordinal) ? tls : etcd).Members[0].Endpoint;
+            (string Example, string Value)[] examples =
+            [
+                ("10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379", etcd.Endpoints), ("10.0.0.1:2379", endpoint), ("NIC=eth0", "NIC=lo"),
+                ("127.0.0.1:10379", $"127.0.0.1:{exporter.Port}"), ("127.0.0.1:9090", $"127.0.0.1:{prometheus.Port}"),
+                ("127.0.0.1:9093", alertmanagerAddress), ("/var/log/pods", shell.WorkingDirectory),
+                (":2379 )", $":{etcd.Members[0].ClientPort} )"), (":2380 ", $":{etcd.Members[0].PeerPort} "),
+                ("/var/log/kubernetes/audit", shell.WorkingDirectory),
+            ];
+            var script = examples.Aggregate(
+                command.Setup + command.Text, (text, pair) => text.Replace(pair.Example, pair.Value, StringComparison.Ordinal));
+            var found = await shell.RunAsync(script, new Dictionary<string, string>
+            {
+                ["ETCDCTL_ENDPOINTS"] = etcd.Endpoints,
+                ["MEMBER_ID"] = memberId,
+                ["NODE"] = "node-1",
+                ["SNAPSHOT"] = "snapshot.db",
+
+                // The members' data is on tmpfs, which check-disk rejects.
+                ["data"] = command.Text.Contains("check-disk", StringComparison.Ordinal)
+                    ? AppContext.BaseDirectory : Path.Combine(etcd.DataDirectory, etcd.Members[0].Name),
+            });
+            return string.Concat(found.Select(problem => $"{command.Page}: {command.Text}: {problem}\n"));
+        }
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Every_metric_that_a_runbook_greps_for_exists_in_etcd()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        using var http = new HttpClient();
+        var metrics = await http.GetStringAsync($"http://{etcd.Members[0].Endpoint}/metrics");
+        var patterns = RunbookSnippet.All.SelectMany(c => c.MetricPatterns.Select(pattern => (c.Page, pattern))).ToList();
+
+        patterns.Should().HaveCountGreaterThan(10);
+        patterns.Where(s => !Regex.IsMatch(metrics, s.pattern, RegexOptions.Multiline)).Should().BeEmpty();
+    }
+
+    /// <summary>In a container, stderr is a pipe. Under systemd, it is a Unix socket, which has a different wait channel.</summary>
+    [EtcdFact("perl", "ps")]
+    [Trait("EachRelease", "no")]
+    public async Task Blocked_log_command_finds_writers_blocked_on_a_pipe_and_on_a_socket()
+    {
+        const string Write = "; $0 = 'etcd-blocked'; syswrite(W, 'x' x 10_000_000)";
+        await using var pipe = RunningProcess.Start("perl", ["-e", "pipe(R, W)" + Write]);
+        await using var socket = RunningProcess.Start("perl", ["-MSocket", "-e", "socketpair(R, W, AF_UNIX, SOCK_STREAM, 0)" + Write]);
+        var command = RunbookSnippet.All.Single(c => c.Text.Contains("pipe_w", StringComparison.Ordinal));
+
+        await Condition.EventuallyAsync(
+            () => RunningProcess.RunAsync("bash", ["-c", command.Text + " || true"]),
+            output => new[] { pipe, socket }.All(writer => Regex.IsMatch(output, $@"\b{writer.Id} etcd")),
+            WaitTimeout,
+            "both blocked writers are listed");
+    }
+
+    private static async Task<RunningProcess> StartAlertmanagerAsync(string directory, string address)
+    {
+        var configuration = Path.Combine(directory, "alertmanager.yml");
+        await File.WriteAllTextAsync(configuration, "route: { receiver: none }\nreceivers: [{ name: none }]\n");
+        var process = RunningProcess.Start(
+            Tools.Find("prometheus-alertmanager")!,
+            ["--config.file", configuration, "--storage.path", directory, "--web.listen-address", address, "--cluster.listen-address="]);
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(process.Errors), log => log.Contains("Listening", StringComparison.Ordinal), WaitTimeout,
+            "Alertmanager is up");
+        return process;
+    }
+}

@@ -1,0 +1,125 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests;
+
+namespace EtcdProbeExporter.IntegrationTests.Runbooks;
+
+/// <summary>The command blocks of the runbooks that change a cluster, read from the Markdown files.</summary>
+internal static class RunbookProcedures
+{
+    public static readonly IReadOnlyList<string> Pages =
+    [
+        "Platforms", "MemberWillNotStart", "DatabaseSpace", "EtcdQuorumLost", "EtcdCertificateExpiring", "EtcdAlarmNoSpace",
+        "EtcdAlarmCorrupt", "EtcdBackupOld", "EtcdBackupSmall", "OpenShift",
+    ];
+
+    public static string Functions => Find("Platforms", "etcd_find() {");
+
+    public static string Connect => Find("Platforms", "ETCDCTL_CACERT=");
+
+    public static string LogIn => Find("Platforms", "read -rsp");
+
+    public static string Restart => Find("Platforms", "is serving");
+
+    public static string NameMember => Find("MemberWillNotStart", "export MEMBER");
+
+    public static string Replace => Find("MemberWillNotStart", "member add");
+
+    public static string ShowSizes => Find("DatabaseSpace", "(Endpoint|dbSize");
+
+    public static string ShowUsage => Find("DatabaseSpace", "etcd_usage() {");
+
+    public static string Compact => Find("DatabaseSpace", "etcdctl compact");
+
+    public static string Defragment => Find("DatabaseSpace", "etcdctl defrag");
+
+    public static string DefragmentLearner => Find("DatabaseSpace", "defrag --data-dir");
+
+    public static string DisarmNoSpace => Find("DatabaseSpace", "alarm disarm");
+
+    public static string ShowStatus => Find("EtcdQuorumLost", "endpoint status");
+
+    public static string StopForRestore => Find("EtcdQuorumLost", "etcd_stop");
+
+    public static string CopyDatabase => Find("EtcdQuorumLost", "install -m 600");
+
+    public static string RestoreVariables => Find("EtcdQuorumLost", "export INITIAL_CLUSTER");
+
+    public static string Restore => Find("EtcdQuorumLost", "snapshot restore");
+
+    public static string VerifyRestore => Find("EtcdQuorumLost", "etcd_ready");
+
+    public static string TestWrite => Find("EtcdQuorumLost", "the cluster accepts writes");
+
+    public static string ShowCertificate => Find("EtcdCertificateExpiring", "s_client");
+
+    public static string RenewCertificates => Find("EtcdCertificateExpiring", "certs renew");
+
+    public static string ShowAlarms => Find("EtcdAlarmNoSpace", "alarm list");
+
+    public static string ShowHashes => Find("EtcdAlarmCorrupt", "alarm list");
+
+    public static string DisarmCorrupt => Find("EtcdAlarmCorrupt", "alarm disarm");
+
+    public static string NameSnapshotSource => Find("EtcdBackupOld", "export ONE");
+
+    public static string SaveSnapshot => Find("EtcdBackupOld", "snapshot save");
+
+    public static string NameSnapshot => Find("EtcdBackupSmall", "export SNAPSHOT");
+
+    public static string CheckSnapshot => Find("EtcdBackupSmall", "sha256sum");
+
+    public static string ReadPage(string page) => File.ReadAllText(Path.Combine(Repository.Root, "rules/runbooks", page + ".md"));
+
+    public static IEnumerable<string> ReadBlocks(string page) => ReadPage(page).Split("```").Where((_, i) => i % 2 == 1)
+        .Select(block => block.Trim('\n'));
+
+    /// <summary>Returns the inline code of the page's only table row that contains the text.</summary>
+    public static string[] ReadRow(string page, string text) =>
+    [
+        .. ReadPage(page).Split('\n').Single(line => line.StartsWith('|') && line.Contains(text, StringComparison.Ordinal))
+            .Split('`').Where((_, i) => i % 2 == 1),
+    ];
+
+    /// <summary>Opens a shell on the node, loads the functions, connects to the cluster and pastes the blocks.</summary>
+    public static Task<PasteResult> PasteAsync(this NodeCluster cluster, SimulatedNode node, params string[] blocks)
+    {
+        string[] endpoints = cluster.Nodes.Count == 1 ? ["ETCDCTL_ENDPOINTS=127.0.0.1:2379"] : [];
+        string[] login = cluster.Password is { } password ? [$"{{ {LogIn}; }} <<<{password}"] : [];
+        return node.PasteAsync(string.Join('\n', [Functions, Connect, .. endpoints, .. login, .. blocks]));
+    }
+
+    /// <summary>Asserts that the last block succeeded and that no block stopped. Returns the output.</summary>
+    public static async Task<string> SucceedsAsync(this Task<PasteResult> paste)
+    {
+        var result = await paste;
+        result.Succeeded.Should().BeTrue("the procedure should succeed, but it printed {0}", result.Output);
+        result.Output.Should().NotContainAny("STOP: ", "command not found", "syntax error", "event not found");
+        return result.Output;
+    }
+
+    /// <summary>Asserts that the last block failed with the message. Returns the output.</summary>
+    public static async Task<string> StopsAsync(this Task<PasteResult> paste, string message)
+    {
+        var result = await paste;
+        result.Output.Should().Contain(message);
+        result.Succeeded.Should().BeFalse("the procedure should stop, but it printed {0}", result.Output);
+        return result.Output;
+    }
+
+    /// <summary>Pastes the replacement, applies the settings that it asks for, and pastes it again.</summary>
+    public static async Task ReplaceMemberAsync(this NodeCluster cluster, SimulatedNode node, params IEnumerable<SimulatedNode> healthy)
+    {
+        const string Request = "STOP: set initial-cluster-state=existing and initial-cluster=";
+        string[] blocks =
+        [
+            $"ETCDCTL_ENDPOINTS={string.Join(',', healthy.Select(other => other.Endpoint))}",
+            NameMember.Replace("m1", node.Name, StringComparison.Ordinal), Replace,
+        ];
+        var output = await cluster.PasteAsync(node, blocks).StopsAsync(Request);
+        await node.ConfigureAsync(("initial-cluster", output.Split(Request)[1].Trim()), ("initial-cluster-state", "existing"));
+        (await cluster.PasteAsync(node, blocks).SucceedsAsync()).Should().Contain($"OK: {node.Name} has rejoined");
+    }
+
+    private static string Find(string page, string text) =>
+        ReadBlocks(page).Single(block => block.Contains(text, StringComparison.Ordinal));
+}

@@ -1,0 +1,175 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
+
+namespace EtcdProbeExporter.IntegrationTests.Runbooks;
+
+/// <summary>Pastes the backup and restore procedures into shells on simulated nodes.</summary>
+public sealed class RunbookRestoreTests
+{
+    private const string UseCopy = $"SNAPSHOT=$(ls {SimulatedNode.SharedDirectory}/*.copy)";
+
+    private const string ShareCopy = $"cp /var/tmp/*.copy {SimulatedNode.SharedDirectory}/";
+
+    private const string ApiServerManifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+
+    /// <summary>The replaced nodes start first. If they missed the restored data, they would form an empty cluster.</summary>
+    [RootFact("ip")]
+    [Trait("Run", "quick")]
+    public async Task Restore_from_a_survivor_keeps_the_data_on_every_systemd_layout_with_password_authentication()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.SeparateWal]);
+        var survivor = cluster.Nodes[2];
+        await cluster.EnableAuthenticationAsync();
+        await cluster.EtcdctlAsync(survivor, "put known before");
+        await cluster.Nodes[0].RunAsync("pkill -KILL -x etcd; rm -r /var/lib/etcd/default");
+        await cluster.Nodes[1].RunAsync("pkill -KILL -x etcd; rm -r /srv/data/member");
+
+        await cluster.PasteAsync(survivor, CopyDatabase).StopsAsync("STOP: etcd is still running");
+        await cluster.PasteAsync(survivor, RestoreVariables, Restore).StopsAsync("STOP: etcd is still running");
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, StopForRestore).SucceedsAsync()));
+        await cluster.PasteAsync(survivor, CopyDatabase, ShareCopy).SucceedsAsync();
+        foreach (var node in cluster.Nodes)
+        {
+            await cluster.PasteAsync(node, RestoreVariables, UseCopy, Restore).SucceedsAsync();
+        }
+
+        await cluster.WaitUntilServingAsync(cluster.Nodes);
+        foreach (var node in cluster.Nodes)
+        {
+            var output = await cluster.PasteAsync(node, UseCopy, VerifyRestore).SucceedsAsync();
+            output.Should().Contain($"OK: 1 keys at revision {(EtcdRelease.IsOlderThan("3.5") ? "2" : "1000000002")};");
+            (await cluster.EtcdctlAsync(node, "get known")).Should().Be("known\nbefore\n");
+        }
+
+        (await cluster.EtcdctlAsync(survivor, "put known after")).Should().StartWith("OK");
+        (await cluster.EtcdctlAsync(survivor, "member list")).Should().ContainAll(cluster.Nodes.Select(n => $", {n.Name}, {n.PeerUrl}, "));
+        await survivor.RunAsync("ls /var/lib/etcd/default/member.old-*/snap/db /srv/etcd/wal.old-*/*.wal /srv/etcd/wal/*.wal");
+    }
+
+    [RootFact("ip")]
+    [Trait("EachRelease", "no")] // This test uses Debian's own etcd 3.4, which has no etcdutl.
+    public async Task Backup_is_checked_and_restored_with_Debian_defaults_and_a_damaged_backup_changes_nothing()
+    {
+        const string OnlyMember = "INITIAL_CLUSTER=m1=http://localhost:2380";
+        await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.Get("3.4"));
+        var node = cluster.Nodes[0];
+        await node.RunAsync("etcdctl put known before");
+        await cluster.PasteAsync(node, "ONE=127.0.0.1:2379", SaveSnapshot).SucceedsAsync();
+        await node.RunAsync("""
+            etcdctl put known after
+            cd /var/tmp
+            mv etcd-*.db snapshot.db
+            head -c 8192 snapshot.db >truncated.db
+            sed s/before/BEFORE/ snapshot.db >altered.db
+            sha256sum *.db >sums
+            """);
+        await cluster.PasteAsync(node, NameSnapshot, CheckSnapshot).SucceedsAsync();
+        await cluster.PasteAsync(node, StopForRestore).SucceedsAsync();
+
+        foreach (var (file, error) in new[] { ("truncated.db", "snapshot missing hash"), ("altered.db", "expected sha256") })
+        {
+            await cluster.PasteAsync(node, $"SNAPSHOT=/var/tmp/{file}", CheckSnapshot).StopsAsync("STOP: the checksum is wrong");
+            await cluster.PasteAsync(node, $"SNAPSHOT=/var/tmp/{file}", OnlyMember, Restore).StopsAsync(error);
+        }
+
+        await cluster.PasteAsync(node, OnlyMember, Restore).StopsAsync("STOP: SNAPSHOT is not a file");
+        await cluster.PasteAsync(node, RestoreVariables, Restore).StopsAsync("--initial-cluster");
+        await node.PasteAsync(string.Join('\n', RestoreVariables, OnlyMember, Restore)).StopsAsync("etcd_find: command not found");
+        (await node.IsEtcdRunningAsync()).Should().BeFalse();
+        (await node.RunAsync("cd /var/tmp; sha256sum --quiet -c sums; ls /var/lib/etcd/default")).Should().Be("member\n");
+
+        await cluster.PasteAsync(node, RestoreVariables, OnlyMember, Restore).SucceedsAsync();
+        await cluster.WaitUntilServingAsync(node);
+        await cluster.PasteAsync(node, RestoreVariables, VerifyRestore).SucceedsAsync();
+        (await node.RunAsync("etcdctl get known")).Should().Be("known\nbefore\n");
+
+        await node.StopEtcdAsync();
+        await node.RunAsync("rm -r /var/lib/etcd/default");
+        await node.StartEtcdAsync();
+        await cluster.WaitUntilServingAsync(node);
+        await cluster.PasteAsync(node, RestoreVariables, VerifyRestore).StopsAsync("0 keys do not match the snapshot");
+    }
+
+    [KubeadmFact("ip")]
+    [Trait("EachRelease", "no")]
+    public async Task Kubeadm_survivor_is_restored_alone_and_every_node_gets_its_member_and_API_server_back()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm, NodeLayout.Kubeadm, NodeLayout.Kubeadm]);
+        var survivor = cluster.Nodes[0];
+        await cluster.EtcdctlAsync(survivor, "put known before");
+        await Task.WhenAll(cluster.Nodes.Skip(1).Select(node => node.StopEtcdAsync()));
+
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, StopForRestore).SucceedsAsync()));
+        await Task.WhenAll(cluster.Nodes.Select(node => node.RunAsync($"test ! -e {ApiServerManifest}")));
+        await cluster.PasteAsync(survivor, CopyDatabase, ShareCopy).SucceedsAsync();
+        await cluster.PasteAsync(survivor, UseCopy, $"INITIAL_CLUSTER=m1={survivor.PeerUrl}", Restore).SucceedsAsync();
+        await cluster.WaitUntilServingAsync(survivor);
+        var output = await cluster.PasteAsync(survivor, UseCopy, VerifyRestore).SucceedsAsync();
+
+        long.Parse(Regex.Match(output, @"OK: 1 keys at revision (\d+)").Groups[1].Value, CultureInfo.InvariantCulture).Should()
+            .BeGreaterThan(1_000_000_000, "Kubernetes caches must not see the revision go back");
+        await survivor.RunAsync($"test -e {ApiServerManifest}");
+        (await cluster.EtcdctlAsync(survivor, "member list")).Trim().Split('\n').Should().ContainSingle();
+
+        await cluster.ReplaceMemberAsync(cluster.Nodes[1], survivor);
+        await cluster.ReplaceMemberAsync(cluster.Nodes[2], survivor);
+
+        (await cluster.EtcdctlAsync(survivor, "member list")).Trim().Split('\n').Should().HaveCount(3)
+            .And.OnlyContain(member => member.EndsWith(", false", StringComparison.Ordinal), "no learner is left");
+        foreach (var node in cluster.Nodes)
+        {
+            (await cluster.EtcdctlAsync(node, "get known")).Should().Be("known\nbefore\n");
+            (await node.RunAsync("ls /etc/kubernetes/manifests")).Should().Be("etcd.yaml\nkube-apiserver.yaml\n", "of {0}", node.Name);
+        }
+
+        await cluster.PasteAsync(survivor, TestWrite).SucceedsAsync();
+    }
+
+    /// <summary>Releases differ in whether a restore marks the revision as compacted.</summary>
+    [RootFact("ip", "curl")]
+    public async Task Restore_of_a_snapshot_with_an_alarm_stops_until_the_alarm_is_cleared()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        string[] variables = [RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}"];
+        await node.RunAsync($"etcdctl put known before; mkdir /etc/kubernetes/manifests; touch {ApiServerManifest}");
+        (string Alarm, string[] Remedy)[] cases = [("NOSPACE", [Compact, Defragment, DisarmNoSpace]), ("CORRUPT", [DisarmCorrupt])];
+
+        foreach (var (alarm, remedy) in cases)
+        {
+            await node.RunAsync($$"""
+                curl -sf 127.0.0.1:2379/v3/maintenance/alarm -d '{"action": "ACTIVATE", "memberID": 1, "alarm": "{{alarm}}"}'
+                etcdctl snapshot save /var/tmp/snapshot.db
+                """);
+            (await cluster.PasteAsync(node, [StopForRestore, .. variables, Restore]).SucceedsAsync()).Should().NotContain("OK: ");
+
+            var output = await cluster.PasteAsync(node, [.. variables, VerifyRestore]).StopsAsync($"alarm:{alarm}");
+            output += await cluster.PasteAsync(node, TestWrite).StopsAsync($"alarm:{alarm}");
+
+            output.Should().NotContain("OK: ");
+            await node.RunAsync($"test ! -e {ApiServerManifest}");
+            await cluster.PasteAsync(node, [.. remedy, .. variables, VerifyRestore, TestWrite]).SucceedsAsync();
+            await node.RunAsync($"test -e {ApiServerManifest}; etcdctl put known after");
+        }
+    }
+
+    /// <summary>The restored cluster has no alarm until its first write exceeds the quota.</summary>
+    [RootFact("ip")]
+    [Trait("EachRelease", "no")]
+    public async Task Restore_of_a_snapshot_above_the_quota_stops_at_the_test_write()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("printf %0500000d 0 | etcdctl put large; etcdctl snapshot save /var/tmp/snapshot.db");
+        await node.ConfigureAsync(("quota-backend-bytes", "200000"));
+
+        var output = await cluster
+            .PasteAsync(node, StopForRestore, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}", Restore, VerifyRestore)
+            .StopsAsync("STOP: the cluster rejects writes");
+
+        output.Should().Contain("database space exceeded").And.NotContain("OK: ");
+    }
+}

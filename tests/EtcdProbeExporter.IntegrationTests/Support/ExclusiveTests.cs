@@ -1,0 +1,11 @@
+namespace EtcdProbeExporter.IntegrationTests.Support;
+
+/// <summary>
+/// Tests that use every CPU run sequentially after all other tests. In parallel, they would distort each other's measurements and starve
+/// the members of other tests.
+/// </summary>
+[CollectionDefinition(Name, DisableParallelization = true)]
+public sealed class ExclusiveTests
+{
+    public const string Name = "exclusive";
+}

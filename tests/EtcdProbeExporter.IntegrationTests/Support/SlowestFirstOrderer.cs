@@ -1,0 +1,40 @@
+using EtcdProbeExporter.IntegrationTests.Alerting;
+using EtcdProbeExporter.IntegrationTests.Cli;
+using EtcdProbeExporter.IntegrationTests.Connections;
+using EtcdProbeExporter.IntegrationTests.Degradation;
+using EtcdProbeExporter.IntegrationTests.Hosting;
+using EtcdProbeExporter.IntegrationTests.Kubernetes;
+using EtcdProbeExporter.IntegrationTests.Membership;
+using EtcdProbeExporter.IntegrationTests.Outages;
+using EtcdProbeExporter.IntegrationTests.Probing;
+using EtcdProbeExporter.IntegrationTests.Rules;
+using EtcdProbeExporter.IntegrationTests.Runbooks;
+using EtcdProbeExporter.IntegrationTests.Web;
+using Xunit.Abstractions;
+
+namespace EtcdProbeExporter.IntegrationTests.Support;
+
+/// <summary>
+/// Starts the slowest test classes first. The tests of a class run sequentially, so a slow class that starts last leaves the machine mostly
+/// idle.
+/// </summary>
+public sealed class SlowestFirstOrderer : ITestCollectionOrderer
+{
+    private static readonly string[] SlowTestClasses =
+    [
+        nameof(PromtoolVariantTests), nameof(PromtoolRuleTests), nameof(PagingScorecardTests), nameof(OpenShiftChartTests),
+        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(LongTermAlertingTests), nameof(SecuredRecoveryTests),
+        nameof(RestoreTests), nameof(FaultTests), nameof(UpgradeTests), nameof(SlowDiskTests), nameof(SecuredClusterTests),
+        nameof(WatchTests), nameof(AlarmTests), nameof(SecretRotationTests), nameof(MembershipTests), nameof(RunbookCommandTests),
+        nameof(RunbookRemediationTests), nameof(RunbookMemberTests), nameof(RunbookRestoreTests),
+        nameof(HistoryTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(DiscoveryTests), nameof(CheckTests),
+        nameof(PersistentSlowDiskTests),
+    ];
+
+    public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
+        testCollections.OrderBy(c => Array.FindIndex(SlowTestClasses, m => c.DisplayName.EndsWith($".{m}", StringComparison.Ordinal)) switch
+        {
+            < 0 => SlowTestClasses.Length,
+            var index => index,
+        });
+}

@@ -1,0 +1,158 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Web;
+
+/// <summary>Tests the exporter's HTTP interface as Prometheus and other clients use it, including config reloads.</summary>
+public sealed class ScrapeTests
+{
+    /// <summary>
+    /// By default, Prometheus requests OpenMetrics. With native histograms enabled, it requests protobuf and drops the classic buckets. The
+    /// dashboards query both forms.
+    /// </summary>
+    [EtcdTheory("prometheus")]
+    [InlineData("application/openmetrics-text;version=1.0.0")]
+    [InlineData(
+        "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited", "--enable-feature=native-histograms")]
+    [Trait("Run", "quick")]
+    public async Task Prometheus_scrapes_the_exporter_and_computes_a_quantile(string accept, params string[] arguments)
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        (await exporter.GetContentTypeAsync(accept)).Should().StartWith(accept[..accept.IndexOf(';', StringComparison.Ordinal)]);
+        await using var prometheus = await PrometheusProcess.StartAsync(exporter, arguments);
+
+        var p99 = await Condition.EventuallyAsync(
+            () =>
+                prometheus.QueryAsync("""
+                    histogram_quantile(0.99, sum by (etcd_endpoint) (rate(etcd_probe_duration_seconds{operation="put"}[30s])))
+                      or histogram_quantile(0.99, sum by (etcd_endpoint, le) (rate(etcd_probe_duration_seconds_bucket{operation="put"}[30s])))
+                    """),
+            values => values.Count == 3 && values.All(v => v is > 0 and < 10),
+            TimeSpan.FromSeconds(40),
+            "a p99 for each endpoint");
+
+        p99.Should().HaveCount(3);
+        (await prometheus.QueryAsync("up")).Should().Equal(1);
+    }
+
+    [EtcdFact("promtool")]
+    public async Task Live_scrape_passes_promtool_check_metrics()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(members: 1);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        using var response = await exporter.GetAsync("/metrics");
+        var file = Path.GetTempFileName();
+        await File.WriteAllTextAsync(file, await response.Content.ReadAsStringAsync());
+
+        var lint = await RunningProcess.RunAsync("sh", ["-c", $"promtool check metrics < {file} 2>&1"]);
+
+        File.Delete(file);
+        lint.Trim().Should().BeEmpty();
+        response.Content.Headers.ContentType!.ToString().Should().Be("text/plain; version=0.0.4; charset=utf-8");
+    }
+
+    [EtcdFact]
+    public async Task Counters_and_endpoint_series_exist_before_the_endpoint_responds()
+    {
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
+
+        var scrape = await exporter.ScrapeAsync();
+
+        scrape.Text.Value("etcd_probe_endpoint_configured", ("source", "configured")).Should().Be(1);
+        scrape.Text.Samples("etcd_probe_failures_total").Should()
+            .HaveCount(15 + 14 + 9 + 8 + 9 + 15, "DNS and TLS reasons do not apply, and write errors apply only to puts");
+        scrape.Text.Samples("etcd_probe_skipped_total").Should().HaveCount(5 + (4 * 2) + 1);
+        scrape.Text.Samples("etcd_probe_member_info").Should().BeEmpty("no member has responded");
+        scrape.Text.Samples("etcd_probe_last_success_timestamp_seconds").Should().BeEmpty("nothing has succeeded");
+        scrape.ClusterMetric("writable").Should().Be(0);
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Health_and_readiness_do_not_depend_on_etcd_and_SIGTERM_exits_with_0()
+    {
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
+
+        foreach (var path in new[] { "/", "/-/healthy", "/-/ready", "/metrics" })
+        {
+            using var response = await exporter.GetAsync(path);
+            ((int)response.StatusCode).Should().Be(200, path);
+        }
+
+        using var missing = await exporter.GetAsync("/nothing");
+        ((int)missing.StatusCode).Should().Be(404);
+        using var posted = await exporter.PostAsync("/metrics");
+        ((int)posted.StatusCode).Should().Be(405);
+        (await exporter.StopAsync()).Should().Be(0);
+    }
+
+    /// <summary>Simulates a pod whose ConfigMap changes and that cannot be sent a signal.</summary>
+    [EtcdFact]
+    public async Task Auto_reload_applies_a_changed_file_and_rejects_an_empty_one()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(members: 1);
+        var cluster = $"endpoints: [{etcd.Members[0].Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n";
+        await using var file = new ConfigurationFile($"clusters:\n  - {{ name: a, {cluster}");
+        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path, "--config.auto-reload-interval", "1s"]);
+        static bool IsWritable(Scrape s, string name) => s.Text.Value("etcd_probe_cluster_writable", ("etcd_cluster", name)) == 1;
+        static double? GetReloadStatus(Scrape s) => s.Text.Value("etcd_probe_exporter_config_last_reload_successful");
+        await exporter.EventuallyAsync(s => IsWritable(s, "a"), "the first cluster is probed");
+
+        file.Write($"clusters:\n  - {{ name: b, {cluster}");
+        await exporter.EventuallyAsync(s => IsWritable(s, "b") && !IsWritable(s, "a"), "the changed file is loaded");
+
+        file.Write("# a template that rendered nothing\n");
+        await exporter.EventuallyAsync(
+            s => GetReloadStatus(s) == 0 && IsWritable(s, "b"), "the reload fails and the previous config stays in effect");
+        await Condition.EventuallyAsync(
+            exporter.GetFindingsAsync,
+            findings => findings.Any(f => f.StartsWith("info EtcdProbeConfigRefused: ", StringComparison.Ordinal)),
+            TimeSpan.FromSeconds(10),
+            "a finding reports the failed reload");
+
+        file.Write($"clusters:\n  - {{ name: b, {cluster}");
+        await exporter.EventuallyAsync(s => GetReloadStatus(s) == 1, "the valid file is loaded");
+    }
+
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    public async Task Reload_adds_a_cluster_keeps_existing_counters_and_rejects_an_invalid_file()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(members: 1);
+        var member = etcd.Members[0];
+        var first = $"clusters:\n  - {{ name: a, endpoints: [{member.Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n";
+        await using var file = new ConfigurationFile(first);
+        await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path, "--web.enable-lifecycle"]);
+        double CountPuts(Scrape s, string cluster) => s.Text.Value(
+            "etcd_probe_attempts_total", ("etcd_cluster", cluster), ("operation", "put"), ("etcd_endpoint", member.Endpoint)) ?? -1;
+        await exporter.EventuallyAsync(s => CountPuts(s, "a") >= 3, "three puts");
+
+        file.Write(first + $"  - {{ name: b, endpoints: [{member.Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n");
+        using (var reloaded = await exporter.PostAsync("/-/reload"))
+        {
+            ((int)reloaded.StatusCode).Should().Be(200);
+        }
+
+        var both = await exporter.EventuallyAsync(s => CountPuts(s, "b") >= 1, "the new cluster is probed");
+        CountPuts(both, "a").Should().BeGreaterThanOrEqualTo(3, "the counters of the existing cluster are kept");
+
+        file.Write(first + "    unknown_key: 1\n");
+        using (var rejected = await exporter.PostAsync("/-/reload"))
+        {
+            ((int)rejected.StatusCode).Should().Be(500);
+            (await rejected.Content.ReadAsStringAsync()).Should().Contain("config reload failed; keeping the previous config");
+        }
+
+        (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_config_last_reload_successful").Should().Be(0);
+        await exporter.EventuallyAsync(s => CountPuts(s, "b") >= 2, "the previous config is still in effect");
+
+        file.Write(first);
+        await exporter.SignalAsync("HUP");
+        await exporter.EventuallyAsync(s =>
+                CountPuts(s, "b") == -1
+                && s.Text.Value("etcd_probe_exporter_config_last_reload_successful") == 1, "the series of the removed cluster are gone");
+    }
+}

@@ -1,0 +1,117 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+using EtcdProbeExporter.Common.Files;
+
+namespace EtcdProbeExporter.Tests.Common.Files;
+
+/// <summary>Uses real FIFOs, sockets and devices, which must be rejected without blocking.</summary>
+public sealed class RegularFileTests : IDisposable
+{
+    private readonly string _directory = Directory.CreateTempSubdirectory("regular-file").FullName;
+
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("a")]
+    [InlineData("clusters: [ü]\n")]
+    public void Regular_file_is_read_unchanged(string text) => RegularFile.ReadAllText(WriteFile("f", text)).Should().Be(text);
+
+    [Fact]
+    public void Byte_order_mark_is_removed()
+    {
+        var path = Path.Combine(_directory, "bom");
+        File.WriteAllBytes(path, [0xef, 0xbb, 0xbf, (byte)'a']);
+
+        RegularFile.ReadAllText(path).Should().Be("a");
+    }
+
+    [Fact]
+    public void Symbolic_links_of_a_Kubernetes_secret_are_followed()
+    {
+        Directory.CreateDirectory(Path.Combine(_directory, "..2026"));
+        File.WriteAllText(Path.Combine(_directory, "..2026", "password"), "p");
+        File.WriteAllText(Path.Combine(_directory, "..2026", "empty"), "");
+        Directory.CreateSymbolicLink(Path.Combine(_directory, "..data"), "..2026");
+        File.CreateSymbolicLink(Path.Combine(_directory, "password"), "..data/password");
+        File.CreateSymbolicLink(Path.Combine(_directory, "empty"), "..data/empty");
+
+        RegularFile.ReadAllText(Path.Combine(_directory, "password")).Should().Be("p");
+        RegularFile.ReadAllText(Path.Combine(_directory, "empty")).Should().BeEmpty();
+    }
+
+    [ToolFact("mkfifo")]
+    public void Fifo_is_rejected_without_blocking_even_through_a_symbolic_link()
+    {
+        var pipe = Path.Combine(_directory, "pipe");
+        using (var mkfifo = Process.Start("mkfifo", pipe))
+        {
+            mkfifo.WaitForExit();
+        }
+
+        File.CreateSymbolicLink(Path.Combine(_directory, "link"), pipe);
+
+        GetReadError(pipe).Should().Be("not a regular file");
+        GetReadError(Path.Combine(_directory, "link")).Should().Be("not a regular file");
+    }
+
+    [Theory]
+    [InlineData("/dev/zero")]
+    [InlineData("/dev/null")]
+    [InlineData("/dev/tty")]
+    public void Device_is_rejected(string path) => GetReadError(path).Should().Be("not a regular file");
+
+    [Fact]
+    public void Socket_is_rejected()
+    {
+        var path = Path.Combine(_directory, "s");
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        socket.Bind(new UnixDomainSocketEndPoint(path));
+
+        GetReadError(path).Should().Be("not a regular file");
+    }
+
+    [Fact]
+    public void Directory_is_rejected() => GetReadError(_directory).Should().Be("is a directory");
+
+    [Fact]
+    public void Missing_file_or_dangling_link_reports_no_such_file()
+    {
+        GetReadError(Path.Combine(_directory, "gone")).Should().Be("no such file");
+        GetReadError(Path.Combine(_directory, "gone/too")).Should().Be("no such file");
+        File.CreateSymbolicLink(Path.Combine(_directory, "dangling"), "nowhere");
+        GetReadError(Path.Combine(_directory, "dangling")).Should().Be("no such file");
+    }
+
+    [Theory]
+    [InlineData(RegularFile.MaxSize, true)]
+    [InlineData(RegularFile.MaxSize + 1, false)]
+    [InlineData(RegularFile.MaxSize * 8, false)]
+    public void File_size_is_limited_to_1_MiB(int size, bool accepted)
+    {
+        var path = Path.Combine(_directory, "large");
+        File.WriteAllText(path, new string('a', size));
+
+        if (accepted)
+        {
+            RegularFile.ReadAllText(path).Should().HaveLength(size);
+        }
+        else
+        {
+            GetReadError(path).Should().Be("larger than 1024 KiB");
+        }
+    }
+
+    [Fact]
+    public void File_that_reports_no_size_is_read_completely() =>
+        RegularFile.ReadAllText("/proc/self/status").Should().StartWith("Name:").And.Contain("\nnonvoluntary_ctxt_switches:");
+
+    private static string GetReadError(string path) => Assert.ThrowsAny<IOException>(() => RegularFile.ReadAllText(path)).Message;
+
+    private string WriteFile(string name, string text)
+    {
+        var path = Path.Combine(_directory, name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+}
