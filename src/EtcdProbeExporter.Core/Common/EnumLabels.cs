@@ -1,8 +1,13 @@
+using System.Reflection;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace EtcdProbeExporter.Common;
 
-/// <summary>Maps enum members to label values. Each label is the member's name in snake_case.</summary>
+/// <summary>
+/// Maps enum members to the names that metrics and JSON use. That is the member's name in snake_case, unless
+/// <see cref="JsonStringEnumMemberNameAttribute"/> keeps a released name.
+/// </summary>
 internal static class EnumLabels
 {
     public static string Label<T>(this T member)
@@ -21,10 +26,13 @@ internal static class EnumLabels
     {
         public static readonly T[] Members = Enum.GetValues<T>();
 
-        public static readonly Dictionary<T, string> Labels =
-            Members.ToDictionary(member => member, member => JsonNamingPolicy.SnakeCaseLower.ConvertName(member.ToString()));
+        public static readonly Dictionary<T, string> Labels = Members.ToDictionary(member => member, member => GetLabel(member.ToString()));
 
         public static readonly Dictionary<string, T> ByLabel =
             Labels.ToDictionary(pair => pair.Value, pair => pair.Key, StringComparer.Ordinal);
+
+        private static string GetLabel(string name) =>
+            typeof(T).GetField(name)!.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name
+                ?? JsonNamingPolicy.SnakeCaseLower.ConvertName(name);
     }
 }

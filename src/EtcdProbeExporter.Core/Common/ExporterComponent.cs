@@ -1,8 +1,9 @@
+using System.Text.Json.Serialization;
+
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// The component in which an unexpected exception was caught. The member names are the public values of the <c>where</c> label and must not
-/// change.
+/// The component in which an unexpected exception was caught. Each member is a public value of the <c>where</c> label.
 /// </summary>
 internal enum ExporterComponent
 {
@@ -15,10 +16,12 @@ internal enum ExporterComponent
     Watch,
 
     /// <summary>The evaluation of the cluster state.</summary>
-    Round,
+    [JsonStringEnumMemberName("round")]
+    Evaluation,
 
     /// <summary>Connection management, such as connection rotation and credential reloads.</summary>
-    Link,
+    [JsonStringEnumMemberName("link")]
+    Connection,
 
     /// <summary>Member list discovery.</summary>
     Discovery,
@@ -27,7 +30,8 @@ internal enum ExporterComponent
     Hash,
 
     /// <summary>A fetch of a member's own metrics, for example to diagnose a stall.</summary>
-    Witness,
+    [JsonStringEnumMemberName("witness")]
+    MemberMetrics,
 
     /// <summary>The listing of backup files.</summary>
     Backup,
@@ -36,7 +40,8 @@ internal enum ExporterComponent
     Scrape,
 
     /// <summary>Any other HTTP request.</summary>
-    Page,
+    [JsonStringEnumMemberName("page")]
+    HttpRequest,
 
     /// <summary>A configuration reload.</summary>
     Reload,

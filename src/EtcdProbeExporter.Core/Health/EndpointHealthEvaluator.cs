@@ -107,7 +107,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
         var traits = EndpointStateTraits.Get(state);
         return new EndpointHealth(endpoint, state)
         {
-            Stall = traits.HasStallLocation ? stall.Location ?? StallLocation.Unclear : null,
+            Stall = traits.HasStallLocation ? stall.Location ?? StallLocation.Undetermined : null,
             IsStallClassified = looksStalled && stall.Location is not null,
             NeedsStatusRefresh = stall.NeedsStatusRefresh(looksStalled),
             NeedsMetrics = stall.NeedsMetrics(looksStalled),
@@ -146,7 +146,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
     private static EndpointEvidence CombineEvidence(EndpointEvidence results, StallAssessment stall, TickAssessment ticks) => results with
     {
         // A suspected stall is classified like a real one, which shows whether a state with a higher priority explains the hang.
-        Stall = stall.IsInGracePeriod ? StallLocation.Unclear : stall.Location,
+        Stall = stall.IsInGracePeriod ? StallLocation.Undetermined : stall.Location,
         IsStalledWithoutLeader = stall.IsStalledWithoutLeader,
         AreReadsStalled = ticks.AreReadsStalled,
         IsSlow = ticks.IsSlow,
@@ -175,7 +175,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
     /// unclear location does not, because the member may only be very slow, and <c>read_stalled</c> is itself derived from them.
     /// </summary>
     private static bool KeepsMissedTicks(EndpointState state, StallAssessment stall) =>
-        EndpointStateTraits.Get(state).IsUsable || state == EndpointState.ReadStalled || stall.Location == StallLocation.Unclear;
+        EndpointStateTraits.Get(state).IsUsable || state == EndpointState.ReadStalled || stall.Location == StallLocation.Undetermined;
 
     /// <summary>Adds the previous state, the time at which the current state was entered, and the outage and restart history.</summary>
     private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset nowUtc, Instant now)

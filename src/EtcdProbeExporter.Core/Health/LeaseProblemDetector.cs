@@ -14,8 +14,8 @@ internal static class LeaseProblemDetector
     {
         null => null,
         var lease when IsNotRenewed(lease.KeepAlives, endpoint.FindOperation(ProbeOperation.Put)) => LeaseProblem.NotRenewed,
-        { TimeSinceEarlyExpiry: { } since } when since < EarlyExpiryRetention => LeaseProblem.EndedEarly,
-        { OverdueDuration: not null } => LeaseProblem.NeverEnds,
+        { TimeSinceEarlyExpiry: { } since } when since < EarlyExpiryRetention => LeaseProblem.ExpiredEarly,
+        { OverdueDuration: not null } => LeaseProblem.NeverExpires,
         _ => null,
     };
 

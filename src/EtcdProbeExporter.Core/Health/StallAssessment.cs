@@ -43,7 +43,7 @@ internal readonly record struct StallAssessment(
         StallGracePeriod gracePeriod,
         Instant now)
     {
-        var leaderless = StallEvidence.EvaluateWithoutLeader(endpoint, members, wasWalStalled: previous.Stall == StallLocation.Log);
+        var leaderless = StallEvidence.EvaluateWithoutLeader(endpoint, members, wasWalStalled: previous.Stall == StallLocation.Wal);
         if (Hang.Update(previous.Hang, endpoint) is not { } hang)
         {
             var locationWithoutHang = leaderless?.Location ?? LocateFromRejections(results, hangEvidence: null);
@@ -96,7 +96,7 @@ internal readonly record struct StallAssessment(
         // A member on which no put completes in time is stalled rather than slow, even without a location. If the member was already slow,
         // that conclusion requires ten missed ticks in a row.
         var hasPersisted = previous.State != EndpointState.Slow && hang.HasPersisted(endpoint, gracePeriod.WhenStatusResponds, now);
-        return hasPersisted || Hang.AreAllTicksMissed(endpoint) ? StallLocation.Unclear : null;
+        return hasPersisted || Hang.AreAllTicksMissed(endpoint) ? StallLocation.Undetermined : null;
     }
 
     private static IReadOnlyList<MemberProgress> GetOtherMembers(MemberProgress? progress, IReadOnlyList<MemberProgress> members) =>

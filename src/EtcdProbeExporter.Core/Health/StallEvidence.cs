@@ -53,7 +53,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
         {
             // Behind a gateway or proxy, responses come from varying members or from none. Their indexes are not comparable, and the
             // metrics cannot be attributed to a member.
-            return Hang.AreAllTicksMissed(endpoint) ? new StallEvidence(StallLocation.Unclear) : NotStalled;
+            return Hang.AreAllTicksMissed(endpoint) ? new StallEvidence(StallLocation.Undetermined) : NotStalled;
         }
 
         StallEvidence evidence;
@@ -103,7 +103,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
         var isStillLeaderless = sample.SentAt > latest.RequestedAt + HeartbeatProcessingTime;
         var isLeaderStillClaiming = leader.SampledAt > latest.RequestedAt;
         return wasWalStalled || (isStillLeaderless && isLeaderStillClaiming)
-            ? new StallEvidence(StallLocation.Log, NeedsMetrics: true)
+            ? new StallEvidence(StallLocation.Wal, NeedsMetrics: true)
             : new StallEvidence(null, IsUndecided: true, NeedsMetrics: true);
     }
 
@@ -140,7 +140,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
             return Undecided;
         }
 
-        return isPutUncommitted ? new StallEvidence(StallLocation.Unclear) : NotStalled;
+        return isPutUncommitted ? new StallEvidence(StallLocation.Undetermined) : NotStalled;
     }
 
     /// <summary>
@@ -160,7 +160,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     private static StallEvidence EvaluateStoppedRaftIndex(EndpointSnapshot endpoint, MemberProgress progress)
     {
         var mayNotReceiveEntries = progress.WasLeaderless || endpoint.Storage is { IsRespondingWithoutWrites: true };
-        return new StallEvidence(mayNotReceiveEntries ? StallLocation.Unclear : StallLocation.Log);
+        return new StallEvidence(mayNotReceiveEntries ? StallLocation.Undetermined : StallLocation.Wal);
     }
 
     /// <summary>Returns the evidence if the applied index proves an apply stall or rules out any stall, or null otherwise.</summary>
@@ -190,7 +190,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
         var lastPutAt = hungPutTimes[^1];
         if (progress.RaftIndexSince < lastPutAt)
         {
-            return progress.SampledAt - lastPutAt >= MinStallDuration ? new StallEvidence(StallLocation.Log) : Undecided;
+            return progress.SampledAt - lastPutAt >= MinStallDuration ? new StallEvidence(StallLocation.Wal) : Undecided;
         }
 
         return EvaluateAppliedIndex(hang, progress) ?? Undecided;
@@ -235,7 +235,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     private static StallEvidence EvaluateWithStatusDenied(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
         LocateFromMetrics(endpoint, hang, others) switch
         {
-            null => new StallEvidence(StallLocation.Unclear),
+            null => new StallEvidence(StallLocation.Undetermined),
             StallLocation.Database => new StallEvidence(StallLocation.Backend, NeedsMetrics: true),
             var location => new StallEvidence(location, NeedsMetrics: true),
         };

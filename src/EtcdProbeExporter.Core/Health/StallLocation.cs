@@ -1,13 +1,16 @@
+using System.Text.Json.Serialization;
+
 namespace EtcdProbeExporter.Health;
 
 /// <summary>
-/// Where writes are stalled on a member that still responds to some requests, as far as the evidence shows. The member names are the values
+/// Where writes are stalled on a member that still responds to some requests, as far as the evidence shows. The members are the values
 /// of the <c>where</c> label of <c>etcd_probe_endpoint_stall_info</c>.
 /// </summary>
 internal enum StallLocation
 {
     /// <summary>A WAL write is blocked. The member's raft index has stopped advancing and is behind that of other members.</summary>
-    Log,
+    [JsonStringEnumMemberName("log")]
+    Wal,
 
     /// <summary>
     /// The raft index advances but the applied index does not. The member persists committed entries but does not apply them.
@@ -32,5 +35,6 @@ internal enum StallLocation
     /// Writes hang, but no index has stopped, or the raft index stopped while the member had no leader. The cause may be the disk or the
     /// peers.
     /// </summary>
-    Unclear,
+    [JsonStringEnumMemberName("unclear")]
+    Undetermined,
 }

@@ -10,7 +10,7 @@ internal static class StallLocationExtensions
     };
 
     /// <summary>Returns whether the location identifies one component instead of several candidates.</summary>
-    public static bool IsLocated(this StallLocation location) => location is not (StallLocation.Backend or StallLocation.Unclear);
+    public static bool IsLocated(this StallLocation location) => location is not (StallLocation.Backend or StallLocation.Undetermined);
 
     /// <summary>Returns whether the member still writes its WAL, which is all that a quorum needs from it.</summary>
     public static bool CanWriteWal(this StallLocation location) =>

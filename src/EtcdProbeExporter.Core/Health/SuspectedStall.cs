@@ -29,6 +29,6 @@ internal readonly record struct SuspectedStall(Instant FirstEvaluatedAt, Instant
             return null;
         }
 
-        return isStatusHung ? StallLocation.Backend : StallLocation.Unclear;
+        return isStatusHung ? StallLocation.Backend : StallLocation.Undetermined;
     }
 }

@@ -99,7 +99,7 @@ internal sealed partial class ClusterMonitor : IDisposable
     {
         var phase = Math.Floor(TickSchedule.ComputePhase($"{_cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
         _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), _prober.RunAsync);
-        ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Round, "evaluation"),
+        ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "evaluation"),
             new(_timing.Interval, phase), RunEvaluationAsync, _time, _cluster.Pauses);
         _backupProbe.AddLoops(_loops);
         _hashProbe.AddLoops(_loops, phase);
@@ -161,7 +161,7 @@ internal sealed partial class ClusterMonitor : IDisposable
     }
 
     private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
-        _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
+        _cluster.CreateErrorBoundary(ExporterComponent.MemberMetrics, $"member metrics fetch, endpoint {endpoint.Address.Label}");
 
     /// <summary>Evaluates the latest probe results, publishes the state and then logs what changed.</summary>
     /// <param name="canSkip">Whether the previous state may be returned instead. See <see cref="SteadyStateGate"/>.</param>
@@ -189,7 +189,7 @@ internal sealed partial class ClusterMonitor : IDisposable
         _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _onEvaluated?.Invoke(state));
         _latest = state;
         _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
-        _cluster.CreateErrorBoundary(ExporterComponent.Round, "state logging").Run(() => _stateLogger.Write(state));
+        _cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "state logging").Run(() => _stateLogger.Write(state));
         return state;
     }
 

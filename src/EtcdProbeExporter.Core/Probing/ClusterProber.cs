@@ -56,7 +56,7 @@ internal sealed class ClusterProber : IDisposable
         _loops.Add(
             cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), token => _clusterProbe.RunAsync(_startBarrier, token));
         _loops.AddRecurring(
-            cluster.CreateErrorBoundary(ExporterComponent.Link, "credential reload"),
+            cluster.CreateErrorBoundary(ExporterComponent.Connection, "credential reload"),
             RefreshCredentialsAsync,
             CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }

@@ -111,7 +111,7 @@ internal sealed class EndpointContext : IDisposable
         Unsupported.OnConnectAttempt(attempt);
 
         // This runs inside the HTTP handler, which would treat an exception as a connection failure.
-        CreateErrorBoundary(ExporterComponent.Link, "connection event")
+        CreateErrorBoundary(ExporterComponent.Connection, "connection event")
             .Run(() => _events.Publish(new ProbeEvent.ConnectAttempted(attempt)));
     }
 }

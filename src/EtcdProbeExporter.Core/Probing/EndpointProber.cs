@@ -282,7 +282,7 @@ internal sealed class EndpointProber : IDisposable
             Endpoint.Cluster.Time,
             Endpoint.Cluster.Pauses);
         loops.AddRecurring(
-            Endpoint.CreateErrorBoundary(ExporterComponent.Link, "connection rotation"),
+            Endpoint.CreateErrorBoundary(ExporterComponent.Connection, "connection rotation"),
             token => Endpoint.Connection.RotateIfNeededAsync(Endpoint.Requests.ValidateConnectionAsync, token));
     }
 

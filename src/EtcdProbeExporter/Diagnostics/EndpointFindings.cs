@@ -197,7 +197,7 @@ internal static class EndpointFindings
                     $"{endpointName} is not renewing leases, although it accepts writes",
                     $"keep-alives fail ({(lease.KeepAlives.Last is { } last ? DisplayFormat.FormatFailure(last) : "no response")}). "
                         + "Clients that hold a lock or a leader election through this endpoint lose it when their lease expires"),
-                LeaseProblem.EndedEarly => Finding.Create(
+                LeaseProblem.ExpiredEarly => Finding.Create(
                     EndpointCauses.LeaseExpiredEarly,
                     probes.Address.Label,
                     $"a lease held through {endpointName} expired early, {DisplayFormat.FormatLatency(lease.TimeSinceEarlyExpiry!.Value)} ago",

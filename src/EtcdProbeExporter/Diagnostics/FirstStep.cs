@@ -44,12 +44,12 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var template = denial is { } reason ? DescribeDeniedStep(cause, reason) : cause.StepTemplate;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
         {
-            Action = denial is null ? cause.Action : RemediationAction.Look,
-            Target = denial is null ? cause.Target : RemediationTarget.Nothing,
+            Action = denial is null ? cause.Action : RemediationAction.Investigate,
+            Target = denial is null ? cause.Target : RemediationTarget.None,
             Endpoint = endpoint?.Label,
             Member = member,
             Node = node,
-            EndpointOrder = cause.Target == RemediationTarget.Space ? GetEndpointsLeaderLast(state) : [],
+            EndpointOrder = cause.Target == RemediationTarget.DatabaseSpace ? GetEndpointsLeaderLast(state) : [],
         };
 
         string ResolvePlaceholder(string name) => name switch
@@ -98,7 +98,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         { IsFault: false } => Urgency.Prevention,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { Cause.IsDegradation: true } => Urgency.Degradation,
-        { Step.Action: RemediationAction.Look or RemediationAction.Wait } => Urgency.Investigate,
+        { Step.Action: RemediationAction.Investigate or RemediationAction.Wait } => Urgency.Investigate,
         { Cause.IsExporterSide: true } => Urgency.RepairExporter,
         _ => Urgency.Repair,
     };

@@ -20,7 +20,7 @@ internal static class StallMessages
             StallLocation.Apply => (
                 $"{endpointName} is not applying changes (apply_stalled)", JoinEvidence(DescribeApplyLag(probes), FormatFailures(probes))),
             StallLocation.Defragmentation => ($"{endpointName} is defragmenting its database", FormatFailures(probes)),
-            StallLocation.Log => DescribeStall(DescribeRaftIndex(probes, state), DescribeWal(probes)),
+            StallLocation.Wal => DescribeStall(DescribeRaftIndex(probes, state), DescribeWal(probes)),
             StallLocation.Database => DescribeStall("backend blocked", "WAL writes continue"),
             StallLocation.Disk => DescribeStall("backend blocked", "no WAL writes"),
             StallLocation.Backend => DescribeStall("backend blocked", DescribeWal(probes)),
@@ -40,7 +40,7 @@ internal static class StallMessages
 
     /// <summary>Describes a cluster in which every voting member responds and none completes a write; otherwise null.</summary>
     public static string? DescribeClusterCommitStall(ClusterState state) =>
-        state.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallLocation.Unclear)
+        state.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallLocation.Undetermined)
             ? $"all {voters.Count} members respond, but none completes writes"
             : null;
 

@@ -113,7 +113,11 @@ internal sealed partial class ClusterManager(
 
     private static partial class Log
     {
+        public static void Overloaded(ILogger logger, string error) =>
+            Overloaded(logger, objection: error, error);
+
+        // "objection" is the released name of the error field.
         [LoggerMessage(207, LogLevel.Warning, "probe load exceeds exporter capacity")]
-        public static partial void Overloaded(ILogger logger, string objection);
+        private static partial void Overloaded(ILogger logger, string objection, string error);
     }
 }

@@ -57,7 +57,7 @@ internal sealed partial class LivenessMonitor(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => BlockingCall.Start(() =>
     {
-        var boundary = new ErrorBoundary(errors, ExporterComponent.Round, "liveness check");
+        var boundary = new ErrorBoundary(errors, ExporterComponent.Evaluation, "liveness check");
         do
         {
             boundary.Run(Check);

@@ -23,7 +23,7 @@ internal enum EventKind
 
     /// <summary>The split-brain status changed, for example because a stale leader was detected.</summary>
     [JsonStringEnumMemberName("verdict")]
-    Verdict,
+    SplitBrain,
 
     [JsonStringEnumMemberName("alarm")]
     Alarm,

@@ -45,7 +45,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     public static readonly TimeSpan MaxLookback = TimeSpan.FromMinutes(2);
 
     /// <summary>The kinds of event that can end an incident, most informative first.</summary>
-    private static readonly EventKind[] RecoveryEventKinds = [EventKind.State, EventKind.Leader, EventKind.Verdict, EventKind.Alarm];
+    private static readonly EventKind[] RecoveryEventKinds = [EventKind.State, EventKind.Leader, EventKind.SplitBrain, EventKind.Alarm];
 
     /// <summary>The latest incident, which has an end time once it is closed. Null if there is none.</summary>
     public Incident? Incident { get; init; }

@@ -164,7 +164,7 @@ internal static class TimelineEventFactory
                 SplitBrainState.Confirmed => $"split brain confirmed: {status.Evidence}",
                 _ => status.Evidence,
             };
-            yield return Create(current, EventKind.Verdict, text) with
+            yield return Create(current, EventKind.SplitBrain, text) with
             {
                 Before = previousStatus.State.Label(),
                 After = status.State.Label(),

@@ -83,7 +83,7 @@ internal static class EndpointFacts
 
         yield return new("Stall location", location switch
         {
-            StallLocation.Log => "WAL",
+            StallLocation.Wal => "WAL",
             StallLocation.Apply => "apply",
             StallLocation.Defragmentation => "defragmentation",
             StallLocation.Database => "backend commit",
@@ -93,7 +93,7 @@ internal static class EndpointFacts
         });
         if (endpoint.Probes.Status is { } status)
         {
-            if (location == StallLocation.Log && state.View.Members.Max(m => (ulong?)m.Status.RaftIndex) is { } highest
+            if (location == StallLocation.Wal && state.View.Members.Max(m => (ulong?)m.Status.RaftIndex) is { } highest
                 && highest > status.RaftIndex)
             {
                 yield return new("Entries behind", (highest - status.RaftIndex).ToString());

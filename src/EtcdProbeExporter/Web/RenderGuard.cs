@@ -34,7 +34,7 @@ internal sealed class RenderGuard(InternalErrorReporter errors)
         {
             var failed = items.Where(item => !CanRender(item)).ToHashSet<TItem>(ReferenceEqualityComparer.Instance);
             var result = render([.. items.Select(item => failed.Contains(item) ? replace(item) : item).OfType<TItem>()]);
-            errors.Report(ExporterComponent.Page, $"{route}, cluster {string.Join(", ", failed.Select(getCluster).Distinct())}", e);
+            errors.Report(ExporterComponent.HttpRequest, $"{route}, cluster {string.Join(", ", failed.Select(getCluster).Distinct())}", e);
             return result;
         }
 

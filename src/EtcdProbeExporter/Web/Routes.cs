@@ -80,7 +80,7 @@ internal sealed class Routes(
         {
             // Log the route pattern instead of the request path, which is untrusted input.
             var path = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "unmatched route";
-            errors.Report(path == web.TelemetryPath ? ExporterComponent.Scrape : ExporterComponent.Page, path, e);
+            errors.Report(path == web.TelemetryPath ? ExporterComponent.Scrape : ExporterComponent.HttpRequest, path, e);
             await FailAsync(context);
         }
     }

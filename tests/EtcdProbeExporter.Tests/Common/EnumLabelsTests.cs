@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -50,6 +51,18 @@ public sealed class EnumLabelsTests
     [Fact]
     public void Exporter_component_labels_are_stable() => JoinLabels<ExporterComponent>().Should().Be(
         "probe watch round link discovery hash witness backup scrape page reload history");
+
+    [Fact]
+    public void Lease_problem_labels_are_stable() => JoinLabels<LeaseProblem>().Should().Be("not_renewed ended_early never_ends");
+
+    [Fact]
+    public void Remediation_actions_are_stable() => JoinLabels<RemediationAction>().Should().Be(
+        "start restart open repair renew correct free disarm replace stop relieve look wait");
+
+    [Fact]
+    public void Remediation_targets_are_stable() => JoinLabels<RemediationTarget>().Should().Be(
+        "nothing member log_reader way network names certificate peer_certificate client_certificate configuration credentials space "
+            + "alarm disk");
 
     private static string JoinLabels<T>()
         where T : struct, Enum => string.Join(' ', EnumLabels.All<T>().Select(member => member.Label()));

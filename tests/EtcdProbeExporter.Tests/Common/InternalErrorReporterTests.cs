@@ -21,31 +21,31 @@ public sealed class InternalErrorReporterTests : IDisposable
     [Fact]
     public void First_error_is_logged_with_its_stack_and_repeats_once_a_minute_with_a_count()
     {
-        Report(ExporterComponent.Round, "first");
+        Report(ExporterComponent.Evaluation, "first");
         Lines.Should().ContainSingle().Which.Should()
             .Contain("level=error").And.Contain("where=round").And.Contain("stack=").And.Contain(nameof(CreateException));
 
         for (var second = 0; second < 59; second++)
         {
             _time.Advance(TimeSpan.FromSeconds(1));
-            Report(ExporterComponent.Round, "again");
+            Report(ExporterComponent.Evaluation, "again");
         }
 
         Lines.Should().HaveCount(1);
         _time.Advance(TimeSpan.FromSeconds(1));
-        Report(ExporterComponent.Round, "again");
+        Report(ExporterComponent.Evaluation, "again");
         Lines.Should().HaveCount(2);
         Lines[1].Should().Contain("times=60").And.NotContain("stack=");
-        _errors.GetCount(ExporterComponent.Round).Should().Be(61);
+        _errors.GetCount(ExporterComponent.Evaluation).Should().Be(61);
         _errors.GetCount(ExporterComponent.Probe).Should().Be(0);
     }
 
     [Fact]
     public void Different_exception_or_component_is_logged_immediately()
     {
-        Report(ExporterComponent.Round, "a");
+        Report(ExporterComponent.Evaluation, "a");
         Report(ExporterComponent.Probe, "a");
-        _errors.Report(ExporterComponent.Round, "a", new NotSupportedException("another"));
+        _errors.Report(ExporterComponent.Evaluation, "a", new NotSupportedException("another"));
 
         Lines.Should().HaveCount(3);
     }
@@ -55,12 +55,12 @@ public sealed class InternalErrorReporterTests : IDisposable
     {
         for (var i = 0; i < 1000; i++)
         {
-            _errors.Report(ExporterComponent.Page, "p",
+            _errors.Report(ExporterComponent.HttpRequest, "p",
                 (Exception)Activator.CreateInstance(typeof(DistinctException<>).MakeGenericType(CreateDistinctType(i)))!);
         }
 
         Lines.Should().HaveCountLessThan(70);
-        _errors.GetCount(ExporterComponent.Page).Should().Be(1000);
+        _errors.GetCount(ExporterComponent.HttpRequest).Should().Be(1000);
     }
 
     public void Dispose()

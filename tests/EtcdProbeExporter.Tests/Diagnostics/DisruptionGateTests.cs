@@ -32,7 +32,7 @@ public sealed class DisruptionGateTests
     {
         var step = Diagnosis.Diagnose(TestClusters.HungLeader()).FirstStep!;
 
-        (step.Cause.Name, step.Action, step.Target).Should().Be(("disk_hangs", RemediationAction.Look, RemediationTarget.Nothing));
+        (step.Cause.Name, step.Action, step.Target).Should().Be(("disk_hangs", RemediationAction.Investigate, RemediationTarget.None));
         step.Text.Should().StartWith("Check the disk of node m1").And.Contain("until repeated probes confirm the cause.");
     }
 
@@ -46,7 +46,7 @@ public sealed class DisruptionGateTests
 
         var actions = sequence.Run(state, 10).Concat(sequence.Run(statusHangs, 10)).Select(d => d.FirstStep!.Action);
 
-        actions.Should().Equal([.. Enumerable.Repeat(RemediationAction.Look, 6), .. Enumerable.Repeat(RemediationAction.Stop, 14)]);
+        actions.Should().Equal([.. Enumerable.Repeat(RemediationAction.Investigate, 6), .. Enumerable.Repeat(RemediationAction.Stop, 14)]);
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class DisruptionGateTests
         var before = Diagnosis.Diagnose(hung with { Endpoints = [stalled, .. hung.Endpoints.Skip(1)] });
         var after = Diagnosis.Diagnose(CreateCluster(Member.Down, Member.Healthy, Member.Healthy), before.Memory);
 
-        (before.FirstStep!.Action, after.FirstStep!.Cause).Should().Be((RemediationAction.Look, EndpointCauses.DownAfterDiskStall));
+        (before.FirstStep!.Action, after.FirstStep!.Cause).Should().Be((RemediationAction.Investigate, EndpointCauses.DownAfterDiskStall));
     }
 
     [Fact]
@@ -147,13 +147,13 @@ public sealed class DisruptionGateTests
     {
         var sequence = new DiagnosisSequence();
         var probes = TestClusters.HungLeader().Endpoints[0].Probes;
-        var hung = TestClusters.CreateState([probes], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log));
+        var hung = TestClusters.CreateState([probes], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Wal));
         var down = CreateCluster(Member.Down, Member.Healthy, Member.Healthy);
 
         var step = sequence.Run(hung with { Endpoints = [hung.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(9) }] }, 2)[^1]
             .FirstStep!;
 
-        (step.Action, step.Cause).Should().Be((RemediationAction.Look, EndpointCauses.DiskStalled));
+        (step.Action, step.Cause).Should().Be((RemediationAction.Investigate, EndpointCauses.DiskStalled));
         step.Text.Should().Contain("API server").And.NotContain("lost quorum");
         sequence.Run(down, 1)[0].FirstStep!.Target.Should().Be(RemediationTarget.Disk);
     }
@@ -207,7 +207,7 @@ public sealed class DisruptionGateTests
     {
         var step = Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 0)).FirstStep!;
 
-        (step.Cause.Name, step.Action).Should().Be(("nobody_leads", RemediationAction.Look));
+        (step.Cause.Name, step.Action).Should().Be(("nobody_leads", RemediationAction.Investigate));
         step.Text.Should().StartWith("Cause not determined.");
     }
 
@@ -339,7 +339,7 @@ public sealed class DisruptionGateTests
         var stalls = members.Select((member, i) => (Member: member, Number: i + 1))
             .Where(m => m.Member is not (Member.Healthy or Member.Down))
             .Select(m => (m.Number, EndpointState.WriteStalled,
-                (StallLocation?)(m.Member == Member.BackendStalled ? StallLocation.Database : StallLocation.Log)));
+                (StallLocation?)(m.Member == Member.BackendStalled ? StallLocation.Database : StallLocation.Wal)));
         return TestClusters.CreateState([.. endpoints], stateOverrides: [.. stalls]);
     }
 }

@@ -133,7 +133,7 @@ public sealed class FindingsTests
         Diagnosis.Diagnose(TestClusters.CreateState(
             [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1, (ProbeOperation.Put, FailureReason.Timeout, "timeout"))],
             writable: false,
-            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)))
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Undetermined)))
             .Findings.Single(f => f.Runbook == "EtcdQuorumLost").Summary.Should().Be("quorum may be lost");
 
     [Fact]

@@ -108,7 +108,7 @@ public sealed class FirstStepTests
         var (recorder, hung) = (new HistoryRecorder(), TestClusters.HungLeader());
         recorder.RecordResampled(hung, 10);
 
-        var unclear = hung with { Endpoints = [hung.Endpoints[0] with { Stall = StallLocation.Unclear }, .. hung.Endpoints.Skip(1)] };
+        var unclear = hung with { Endpoints = [hung.Endpoints[0] with { Stall = StallLocation.Undetermined }, .. hung.Endpoints.Skip(1)] };
         recorder.Record(DiagnosisSequence.At(unclear, 110));
 
         recorder.LatestIncident.Cause.DoNow.Should().StartWith("Cause not determined.");

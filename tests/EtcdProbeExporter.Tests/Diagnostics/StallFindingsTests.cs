@@ -36,7 +36,7 @@ public sealed class StallFindingsTests
     [InlineData(30, "writes_hang")]
     public void Write_stall_shortly_after_regaining_a_leader_is_not_attributed_to_the_disk(int seconds, string cause)
     {
-        var state = CreateStalledCluster(StallLocation.Unclear, PutAndGetTimeouts);
+        var state = CreateStalledCluster(StallLocation.Undetermined, PutAndGetTimeouts);
         var rejoined = state.Endpoints[0] with { PreviousState = EndpointState.NoLeader, StateDuration = TimeSpan.FromSeconds(seconds) };
 
         EndpointCauses.Find(rejoined, state)!.Name.Should().Be(cause);
@@ -62,7 +62,7 @@ public sealed class StallFindingsTests
     [InlineData(StallLocation.Database, "backend blocked; WAL writes continue; ", false)]
     [InlineData(StallLocation.Disk, "backend blocked; no WAL writes; ", true)]
     [InlineData(StallLocation.Backend, "backend blocked; member metrics unavailable (connection refused); ", true)]
-    [InlineData(StallLocation.Unclear, "", true)]
+    [InlineData(StallLocation.Undetermined, "", true)]
     internal void Write_stall_finding_describes_only_the_evidence_for_its_location(
         StallLocation location, string expectedEvidence, bool missing)
     {
@@ -96,11 +96,11 @@ public sealed class StallFindingsTests
             [.. Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 3, PutAndGetTimeouts))],
             writable: false,
             stateOverrides: [.. Enumerable.Range(1, 3)
-                .Select(i => (i, EndpointState.WriteStalled, (StallLocation?)StallLocation.Unclear))]);
+                .Select(i => (i, EndpointState.WriteStalled, (StallLocation?)StallLocation.Undetermined))]);
 
         var step = Diagnosis.Diagnose(state).FirstStep!;
 
-        (step.Action, step.Target, step.Endpoint).Should().Be((RemediationAction.Look, RemediationTarget.Nothing, null));
+        (step.Action, step.Target, step.Endpoint).Should().Be((RemediationAction.Investigate, RemediationTarget.None, null));
     }
 
     [Fact]

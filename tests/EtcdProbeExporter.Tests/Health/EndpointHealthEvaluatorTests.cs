@@ -143,7 +143,7 @@ public sealed class EndpointHealthEvaluatorTests
 
         Evaluate(10);
 
-        Evaluate(15.1)[0].Stall.Should().Be(StallLocation.Unclear, "member 2 is at the same raft index");
+        Evaluate(15.1)[0].Stall.Should().Be(StallLocation.Undetermined, "member 2 is at the same raft index");
     }
 
     /// <summary>Creates a snapshot of an endpoint whose put was sent at second 11 and timed out at second 13.</summary>

@@ -55,7 +55,7 @@ public sealed class HangWithoutLeaderTests
         return StallEvidence.EvaluateWithoutLeader(endpoint, [other], wasWalStalled) switch
         {
             null => "none",
-            { Location: StallLocation.Log } => "log",
+            { Location: StallLocation.Wal } => "log",
             { IsUndecided: true } => "undecided",
             _ => "metrics",
         };

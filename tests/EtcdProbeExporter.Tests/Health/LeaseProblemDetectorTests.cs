@@ -28,10 +28,10 @@ public sealed class LeaseProblemDetectorTests
             .Should().Be((LeaseProblem?)problem, because);
 
     [Theory]
-    [InlineData(599, null, LeaseProblem.EndedEarly)]
+    [InlineData(599, null, LeaseProblem.ExpiredEarly)]
     [InlineData(600, null, null)]
-    [InlineData(600, 0, LeaseProblem.NeverEnds)]
-    [InlineData(null, 0, LeaseProblem.NeverEnds)]
+    [InlineData(600, 0, LeaseProblem.NeverExpires)]
+    [InlineData(null, 0, LeaseProblem.NeverExpires)]
     public void Early_expiry_is_reported_for_ten_minutes_and_an_overdue_lease_as_never_ending(
         int? endedEarly, int? overdue, object? problem) =>
         LeaseProblemDetector.Detect(EndpointWith(OperationWithTicks(ProbeOperation.Put, "sss")) with

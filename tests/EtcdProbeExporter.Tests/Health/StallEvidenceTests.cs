@@ -19,21 +19,21 @@ public sealed class StallEvidenceTests
     // The first four columns describe the member: since when its raft index and its applied index have been 50, since when apply has been
     // behind, and when it was last sampled. The fifth lists the raft index of each other member and since when it has been known.
     [Theory]
-    [InlineData(13, 13, null, 15, "51 13.5, 49 1", StallLocation.Log, false, "another member has been ahead for 1.5 s")]
+    [InlineData(13, 13, null, 15, "51 13.5, 49 1", StallLocation.Wal, false, "another member has been ahead for 1.5 s")]
     [InlineData(13.1, 13, null, 15, "51 13.5", null, false, "the raft index has been unchanged for less than two seconds")]
-    [InlineData(9, 12, null, 15, "51 13.6", StallLocation.Unclear, false, "the other member has been ahead for less than 1.5 s")]
-    [InlineData(9, 12, null, 15, "50 1", StallLocation.Unclear, false, "the other member is at the same index")]
-    [InlineData(10, 12, null, 15, "", StallLocation.Log, false, "there is no other member")]
+    [InlineData(9, 12, null, 15, "51 13.6", StallLocation.Undetermined, false, "the other member has been ahead for less than 1.5 s")]
+    [InlineData(9, 12, null, 15, "50 1", StallLocation.Undetermined, false, "the other member is at the same index")]
+    [InlineData(10, 12, null, 15, "", StallLocation.Wal, false, "there is no other member")]
     [InlineData(10.1, 12, null, 15, "", null, false, "the raft index advanced after the put was sent")]
     [InlineData(14, 12, 13.0, 15, "50 1", StallLocation.Apply, false, "nothing has been applied for two seconds")]
     [InlineData(14, 12, 13.1, 15, "50 1", null, false, "apply has been behind for less than two seconds")]
     [InlineData(9, 12, 13.1, 15, "50 1", null, false, "the raft index stopped and apply only recently fell behind")]
     [InlineData(9, 13.1, null, 14, "50 1", null, false, "the member has applied entries since the timeout")]
     [InlineData(9, 13, null, 14.9, "50 1", null, true, "less than two seconds have passed since the timeout")]
-    [InlineData(9, 13, null, 15, "50 1", StallLocation.Unclear, false, "two seconds have passed since the timeout")]
+    [InlineData(9, 13, null, 15, "50 1", StallLocation.Undetermined, false, "two seconds have passed since the timeout")]
     [InlineData(9, 9, null, 12.9, "50 1", null, true, "the latest sample predates the timeout")]
     [InlineData(9, 9, null, 13, "50 1", null, true, "the sample was taken at the timeout, which is too early")]
-    [InlineData(10, 9, null, 13, "51 11", StallLocation.Log, false, "the WAL had already stalled at the timeout")]
+    [InlineData(10, 9, null, 13, "51 11", StallLocation.Wal, false, "the WAL had already stalled at the timeout")]
     [InlineData(10, 9, null, 12.9, "51 11", null, true, "a sample from before the timeout proves nothing")]
     internal void Indexes_distinguish_a_wal_stall_from_an_apply_stall(
         double raftSince, double appliedSince, double? behindSince, double sampledAt, string others, StallLocation? location,
@@ -49,12 +49,12 @@ public sealed class StallEvidenceTests
     // index has been unchanged, and when the member was sampled. The applied index has been behind since second 11.
     [Theory]
     [InlineData("t", 0, 11, 19, null, true, "the first hung put advances the raft index wherever the stall is")]
-    [InlineData("t", 4, 11, 18, StallLocation.Log, false, "the second put has not advanced the index for two seconds")]
+    [InlineData("t", 4, 11, 18, StallLocation.Wal, false, "the second put has not advanced the index for two seconds")]
     [InlineData("t", 4, 11, 17.9, null, true, "less than two seconds have passed")]
-    [InlineData("tt", 0, 11, 19, StallLocation.Log, false, "the second put timed out without advancing the index")]
+    [InlineData("tt", 0, 11, 19, StallLocation.Wal, false, "the second put timed out without advancing the index")]
     [InlineData("t", 4, 16, 19, StallLocation.Apply, false, "the second put advanced the index but nothing was applied")]
     [InlineData("tt", 0, 12, 12.9, null, true, "apply has been behind for less than two seconds")]
-    [InlineData("sst", 5, 13, 19, StallLocation.Log, false, "successful puts are not counted")]
+    [InlineData("sst", 5, 13, 19, StallLocation.Wal, false, "successful puts are not counted")]
     internal void Second_hung_put_locates_the_stall_of_a_single_member(
         string puts, double inFlight, double raftSince, double sampledAt, StallLocation? location, bool undecided, string because)
     {
@@ -90,7 +90,7 @@ public sealed class StallEvidenceTests
     {
         var own = Progress(1, 19, 11, 11, 11, [(11, 50)]);
 
-        Evaluate(EndpointWithPuts("t"), PutHang, own, ParseOthers("60 12")).Location.Should().Be(StallLocation.Log);
+        Evaluate(EndpointWithPuts("t"), PutHang, own, ParseOthers("60 12")).Location.Should().Be(StallLocation.Wal);
         Evaluate(EndpointWithPuts("t"), PutHang, own, []).Location.Should().BeNull();
     }
 
@@ -102,10 +102,10 @@ public sealed class StallEvidenceTests
     [Theory]
     [InlineData(null, false, null, true, "there is no sample since the timeout")]
     [InlineData(FailureReason.Connect, false, null, true, "the connection failed")]
-    [InlineData(FailureReason.PermissionDenied, false, StallLocation.Unclear, false, "the member rejects Status")]
-    [InlineData(FailureReason.Unauthenticated, false, StallLocation.Unclear, false, "the member rejects Status")]
-    [InlineData(FailureReason.NoLeader, false, StallLocation.Unclear, false, "the member rejects Status")]
-    [InlineData(FailureReason.PermissionDenied, true, StallLocation.Unclear, false, "earlier progress is ignored")]
+    [InlineData(FailureReason.PermissionDenied, false, StallLocation.Undetermined, false, "the member rejects Status")]
+    [InlineData(FailureReason.Unauthenticated, false, StallLocation.Undetermined, false, "the member rejects Status")]
+    [InlineData(FailureReason.NoLeader, false, StallLocation.Undetermined, false, "the member rejects Status")]
+    [InlineData(FailureReason.PermissionDenied, true, StallLocation.Undetermined, false, "earlier progress is ignored")]
     internal void Missing_sample_is_undecided_unless_the_member_rejects_status(
         FailureReason? status, bool progress, StallLocation? location, bool undecided, string because) =>
         Evaluate(EndpointWith(CompletedOperation(ProbeOperation.Status, status, 13, 14)), PutHang, progress
@@ -170,7 +170,7 @@ public sealed class StallEvidenceTests
 
     [Theory]
     [InlineData(13, 13, StallLocation.Apply, "another member has already waited for the same entry")]
-    [InlineData(9, 13, StallLocation.Log, "a hung WAL is still reported at once")]
+    [InlineData(9, 13, StallLocation.Wal, "a hung WAL is still reported at once")]
     internal void Long_apply_on_another_member_decides_a_hang_at_the_same_applied_index(
         double raftSince, double behindSince, StallLocation location, string because)
     {
@@ -199,7 +199,7 @@ public sealed class StallEvidenceTests
             CompletedOperation(ProbeOperation.Status, FailureReason.Timeout, 10, 13)) with
         { Kind = EndpointKind.Proxy };
 
-        Evaluate(proxy, PutHang, null, []).Should().Be(new StallEvidence(StallLocation.Unclear));
+        Evaluate(proxy, PutHang, null, []).Should().Be(new StallEvidence(StallLocation.Undetermined));
         Evaluate(proxy with { Operations = [OperationWithTicks(ProbeOperation.Put, "sttttttttt")] }, PutHang, null, []).Should()
             .Be(new StallEvidence((StallLocation?)null));
         Evaluate(proxy with { Kind = EndpointKind.Member }, PutHang, null, []).NeedsMetrics.Should().BeTrue();
@@ -230,9 +230,9 @@ public sealed class StallEvidenceTests
     {
         var own = Progress(1, 15, raftSince, 12, null, [(raftSince, 50)]);
 
-        Evaluate(Responding(), PutHang, own, ParseOthers(others)).Location.Should().Be(StallLocation.Log);
+        Evaluate(Responding(), PutHang, own, ParseOthers(others)).Location.Should().Be(StallLocation.Wal);
         Evaluate(Responding(), PutHang, own with { WasLeaderless = true }, ParseOthers(others)).Should()
-            .Be(new StallEvidence(StallLocation.Unclear));
+            .Be(new StallEvidence(StallLocation.Undetermined));
     }
 
     /// <param name="heartbeatIndex">The raft index after the first heartbeat.</param>

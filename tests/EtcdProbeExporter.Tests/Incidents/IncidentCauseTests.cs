@@ -17,7 +17,7 @@ public sealed class IncidentCauseTests
     private static readonly Cause Other = StallCauses.First(c => c.Name != Disk.Name && c.Specificity == Specificity.Specific);
 
     private static readonly Cause Undetermined = StallCauses.First(
-        c => c.Action == RemediationAction.Look && c.Alert.Name == AlertCatalog.EndpointWriteStalled.Name);
+        c => c.Action == RemediationAction.Investigate && c.Alert.Name == AlertCatalog.EndpointWriteStalled.Name);
 
     private IncidentTracker _tracker = new(TimeSpan.FromSeconds(10));
     private DateTimeOffset _now = TestClusters.Now;

@@ -41,12 +41,12 @@ public sealed class TimelineEventFactoryTests
     }
 
     [Theory]
-    [InlineData(StallLocation.Unclear, StallLocation.Log, "raft index stopped")]
+    [InlineData(StallLocation.Undetermined, StallLocation.Wal, "raft index stopped")]
     [InlineData(StallLocation.Backend, StallLocation.Disk, "backend blocked; no WAL writes")]
     [InlineData(StallLocation.Backend, StallLocation.Database, "backend blocked; WAL writes continue")]
-    [InlineData(StallLocation.Unclear, StallLocation.Backend, null)]
-    [InlineData(StallLocation.Log, StallLocation.Unclear, null)]
-    [InlineData(StallLocation.Log, StallLocation.Log, null)]
+    [InlineData(StallLocation.Undetermined, StallLocation.Backend, null)]
+    [InlineData(StallLocation.Wal, StallLocation.Undetermined, null)]
+    [InlineData(StallLocation.Wal, StallLocation.Wal, null)]
     internal void Stall_location_produces_an_event_when_it_becomes_known(StallLocation before, StallLocation after, string? expected)
     {
         var events = FormatEvents(CreateStalledCluster(before), CreateStalledCluster(after));

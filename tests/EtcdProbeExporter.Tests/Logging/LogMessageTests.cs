@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Logging;
 using EtcdProbeExporter.Tests.Common;
 using Microsoft.Extensions.Logging;
@@ -11,7 +12,7 @@ public sealed class LogMessageTests
 {
     private static readonly (MethodInfo Method, LoggerMessageAttribute Event)[] Messages =
     [
-        .. from type in typeof(LogLineFormatter).Assembly.GetTypes()
+        .. from type in typeof(LogLineFormatter).Assembly.GetTypes().Concat(typeof(LogCategories).Assembly.GetTypes())
            from method in type.GetMethods(
                BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly)
            from attribute in method.GetCustomAttributes<LoggerMessageAttribute>()
@@ -32,7 +33,7 @@ public sealed class LogMessageTests
     {
         string[] expected =
         [
-            "101: endpoint cluster why",
+            "101: endpoint cluster why error",
             "102: operation endpoint cluster reason detail",
             "103: operation endpoint cluster",
             "104: operation cluster reason detail",
@@ -50,20 +51,20 @@ public sealed class LogMessageTests
             "116: endpoint cluster",
             "117: endpoint cluster explanation",
             "118: endpoint cluster what",
-            "119: prefix endpoint cluster why",
+            "119: prefix endpoint cluster why error",
             "120: endpoint cluster",
             "121: cluster most left",
-            "130: cluster objection",
+            "130: cluster objection error",
             "131: cluster",
             "132: cluster",
             "133: cluster",
             "200: warning",
             "202: address endpoints clusters",
             "203: error",
-            "204: objection",
+            "204: objection error",
             "205: clusters",
             "206: error",
-            "207: objection",
+            "207: objection error",
             "208: shard shards clusters",
             "210:",
             "211: error",
@@ -74,8 +75,8 @@ public sealed class LogMessageTests
             "302: where what times type error",
             "401: error",
             "402: lost",
-            "411: folder error",
-            "412: folder",
+            "411: folder error path",
+            "412: folder path",
         ];
 
         Messages.Select(m => string.Join(' ', FieldsWrittenBy(m.Method).Prepend($"{m.Event.EventId}:"))).Should().Equal(expected);

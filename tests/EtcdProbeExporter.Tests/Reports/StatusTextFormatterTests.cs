@@ -55,9 +55,9 @@ public sealed class StatusTextFormatterTests
     {
         var state = TestClusters.CreateReport(TestClusters.CreateState(
             TestClusters.Healthy().Probes.Endpoints,
-            stateOverrides: [(2, EndpointState.WriteStalled, StallLocation.Log), (3, EndpointState.WriteStalled, StallLocation.Log)]));
+            stateOverrides: [(2, EndpointState.WriteStalled, StallLocation.Wal), (3, EndpointState.WriteStalled, StallLocation.Wal)]));
 
-        state.Diagnosis.FirstStep!.Action.Should().Be(RemediationAction.Look);
+        state.Diagnosis.FirstStep!.Action.Should().Be(RemediationAction.Investigate);
         StatusTextFormatter.Format(state, useColor: false).Should()
             .Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
     }

@@ -132,7 +132,7 @@ internal static class TestClusters
             "evidence",
             [new LeaderClaim(1, "m1", "m1:2379", 12082)],
             new LeaderClaim(2, "m2", "m2:2379", 12083)),
-        stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log));
+        stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Wal));
 
     /// <summary>Creates a result for an operation's list of recent probes.</summary>
     public static ProbeResult CreateResult(DateTimeOffset endedAt, TimeSpan duration, FailureReason? failure, string detail) =>

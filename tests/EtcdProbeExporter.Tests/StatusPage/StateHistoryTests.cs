@@ -35,7 +35,7 @@ public sealed class StateHistoryTests
         var recorder = new HistoryRecorder();
         recorder.Record(TestClusters.Healthy(), 5);
         var probes = TestClusters.HungLeader().Endpoints.Select(e => e.Probes);
-        foreach (var location in new[] { StallLocation.Unclear, StallLocation.Log })
+        foreach (var location in new[] { StallLocation.Undetermined, StallLocation.Wal })
         {
             recorder.Record(TestClusters.CreateState([.. probes], stateOverrides: (1, EndpointState.WriteStalled, location)), 10);
         }

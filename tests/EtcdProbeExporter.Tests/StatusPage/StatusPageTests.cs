@@ -73,7 +73,7 @@ public sealed class StatusPageTests
         var behind = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 2) with { RaftIndex = 4, RaftAppliedIndex = 4 });
         var state = TestClusters.CreateState(
             [behind, .. TestClusters.HungLeader().Probes.Endpoints.Skip(1)],
-            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log));
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Wal));
 
         var page = RenderPage(TestClusters.CreateReport(state));
 

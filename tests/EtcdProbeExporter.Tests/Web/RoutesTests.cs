@@ -270,7 +270,7 @@ public sealed class RoutesTests : IAsyncDisposable
         (await response.Content.ReadAsStringAsync()).Should().Be("internal error; see the exporter's log output\n");
         status.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
         healthy.StatusCode.Should().Be(HttpStatusCode.OK);
-        _errors.GetCount(ExporterComponent.Page).Should().Be(2);
+        _errors.GetCount(ExporterComponent.HttpRequest).Should().Be(2);
         _log.Lines.Should().ContainMatch("*where=page what=/ err=\"InvalidOperationException*");
     }
 
@@ -291,7 +291,7 @@ public sealed class RoutesTests : IAsyncDisposable
         var body = await response.Content.ReadAsStringAsync();
         body.Should().Contain("m2:2379");
         body.Contains("EtcdProbeInternalError", StringComparison.Ordinal).Should().Be(showsError);
-        _errors.GetCount(ExporterComponent.Page).Should().Be(1);
+        _errors.GetCount(ExporterComponent.HttpRequest).Should().Be(1);
     }
 
     private Routes CreateRoutes() => new(

@@ -40,7 +40,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     public bool IsDue => _cluster.Time.Now() >= _nextAttemptAt || _cluster.Credentials.Version != _credentialsVersion;
 
     public void AddLoops(LoopGroup loops) =>
-        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "new connection check"), CheckIfDueAsync);
+        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Connection, "new connection check"), CheckIfDueAsync);
 
     public void AddResults(OptionalProbeResults results) => results.NewConnectionError = Error;
 

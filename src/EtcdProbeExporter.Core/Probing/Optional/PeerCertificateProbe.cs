@@ -22,7 +22,7 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
     private ClusterMember? _self; // Kept while the member is down, because it cannot rejoin with an expired certificate.
 
     public void AddLoops(LoopGroup loops) =>
-        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "peer port check"), CheckAsync);
+        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Connection, "peer port check"), CheckAsync);
 
     public void AddResults(OptionalProbeResults results) => results.PeerPortCertificate = _certificate;
 

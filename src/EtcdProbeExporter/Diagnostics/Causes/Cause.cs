@@ -14,11 +14,11 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
 /// <param name="Action">The action of the first step.</param>
 /// <param name="Target">The target of the action.</param>
-internal sealed record Cause(string Name, Alert Alert, RemediationAction Action, RemediationTarget Target = RemediationTarget.Nothing)
+internal sealed record Cause(string Name, Alert Alert, RemediationAction Action, RemediationTarget Target = RemediationTarget.None)
 {
     /// <summary>
     /// The measurement that justifies the action, as listed in docs/causes.md. It is empty if the definition only names an observation.
-    /// The cause is then not determined, and the action must be <see cref="RemediationAction.Look"/>.
+    /// The cause is then not determined, and the action must be <see cref="RemediationAction.Investigate"/>.
     /// </summary>
     public string RequiredEvidence { get; init; } = "";
 
@@ -74,7 +74,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     public bool HasActionableEvidence { get; init; }
 
     /// <summary>Whether the evidence identifies something to fix. Otherwise, the first step is to investigate or to wait.</summary>
-    public bool IsDetermined => Action is not (RemediationAction.Look or RemediationAction.Wait);
+    public bool IsDetermined => Action is not (RemediationAction.Investigate or RemediationAction.Wait);
 
     /// <summary>How well the cause explains other faults.</summary>
     public Specificity Specificity { get; init; }

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <summary>The causes that apply to a whole cluster. Most of them are consequences of member failures.</summary>
 internal static class ClusterCauses
 {
-    public static readonly Cause QuorumLost = new("quorum_lost", AlertCatalog.QuorumLost, RemediationAction.Look)
+    public static readonly Cause QuorumLost = new("quorum_lost", AlertCatalog.QuorumLost, RemediationAction.Investigate)
     {
         PresentTense = "has lost quorum",
         PastTense = "lost quorum",
@@ -14,7 +14,7 @@ internal static class ClusterCauses
         HasActionableEvidence = true,
     };
 
-    public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Look)
+    public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Investigate)
     {
         PresentTense = "has no leader",
         PastTense = "had no leader",
@@ -23,7 +23,7 @@ internal static class ClusterCauses
         FindUrgency = static (_, _, _) => Urgency.NoLeader,
     };
 
-    public static readonly Cause WritesFailing = new("writes_fail", AlertCatalog.ClusterWritesFailing, RemediationAction.Look)
+    public static readonly Cause WritesFailing = new("writes_fail", AlertCatalog.ClusterWritesFailing, RemediationAction.Investigate)
     {
         PresentTense = "is not accepting writes",
         PastTense = "did not accept writes",
@@ -31,14 +31,14 @@ internal static class ClusterCauses
         StopsWrites = true,
     };
 
-    public static readonly Cause ReadsFailing = new("reads_fail", AlertCatalog.ClusterReadsFailing, RemediationAction.Look)
+    public static readonly Cause ReadsFailing = new("reads_fail", AlertCatalog.ClusterReadsFailing, RemediationAction.Investigate)
     {
         PresentTense = "is not serving reads",
         PastTense = "did not serve reads",
         Specificity = Specificity.Consequence,
     };
 
-    public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Look)
+    public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Investigate)
     {
         PresentTense = "cannot tolerate another member failure",
         PastTense = "could not tolerate another member failure",
@@ -54,7 +54,7 @@ internal static class ClusterCauses
 
     // All members respond and the leader stays. Lost peer messages and very slow disks look the same.
     public static readonly Cause CommitStalled =
-        new("nothing_committed", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+        new("nothing_committed", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
         {
             PresentTense = "responds but is not completing writes",
             PastTense = "responded but did not complete writes",
@@ -62,7 +62,7 @@ internal static class ClusterCauses
             IsSymptomOf = Symptoms.OnAnyMember,
         };
 
-    public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Look)
+    public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Investigate)
     {
         PresentTense = "has a split brain",
         PastTense = "had a split brain",
@@ -76,7 +76,7 @@ internal static class ClusterCauses
         IsSymptomOf = Symptoms.OnAnyMember,
     };
 
-    public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Look)
+    public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Investigate)
     {
         PresentTense = "violated a consistency guarantee",
         PastTense = "violated a consistency guarantee",

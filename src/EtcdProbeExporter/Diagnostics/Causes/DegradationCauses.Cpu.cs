@@ -10,7 +10,7 @@ internal static partial class DegradationCauses
 {
     private const int CpuOutlierFactor = 4;
 
-    public static readonly Cause CpuStarvation = new("cpu_starvation", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    public static readonly Cause CpuStarvation = new("cpu_starvation", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
         RequiredEvidence = "Requests or fsyncs are slow, and the member has long GC pauses or is by far the slowest to serve its metrics.",
         PresentTense = "lacks CPU",

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class DegradationCauses
 {
     public static readonly Cause SlowFsyncs =
-        new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.Relieve, RemediationTarget.Disk)
+        new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.ReduceLoad, RemediationTarget.Disk)
         {
             RequiredEvidence = "The member's fsyncs or commits are repeatedly above the alert threshold, and it does not lack CPU.",
             PresentTense = "has a slow disk",

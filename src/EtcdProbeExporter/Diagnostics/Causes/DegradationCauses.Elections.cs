@@ -8,7 +8,7 @@ internal static partial class DegradationCauses
 {
     private const int MinElections = 3;
 
-    public static readonly Cause RepeatedElections = new("repeated_elections", AlertCatalog.FrequentLeaderChanges, RemediationAction.Look)
+    public static readonly Cause RepeatedElections = new("repeated_elections", AlertCatalog.FrequentLeaderChanges, RemediationAction.Investigate)
     {
         RequiredEvidence = "Three elections in about a minute, or two after earlier ones, without an outage or a restart.",
         PresentTense = "keeps electing leaders",

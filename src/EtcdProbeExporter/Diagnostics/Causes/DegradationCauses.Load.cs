@@ -20,7 +20,7 @@ internal static partial class DegradationCauses
     /// <summary>The bytes that weigh as much as one request when kinds of traffic are ranked. It is a rough estimate.</summary>
     private const double BytesPerRequest = 20e3;
 
-    public static readonly Cause ClientLoad = new("client_load", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    public static readonly Cause ClientLoad = new("client_load", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
         RequiredEvidence = "Requests are slow, and both the member's CPU usage and one kind of client traffic have at least tripled.",
         PresentTense = "is overloaded by clients",

@@ -13,7 +13,7 @@ internal static partial class DegradationCauses
     /// <summary>This is far below the alert threshold, because etcd smooths the delays that lost packets cause.</summary>
     private static readonly TimeSpan MinSlowRoundTrip = TimeSpan.FromMilliseconds(20);
 
-    public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Look)
+    public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Investigate)
     {
         RequiredEvidence = "The peer round-trip time has grown, only this follower's linearizable reads are slow, or the member keeps losing all its peers.",
         PresentTense = "has a slow or unreliable peer link",

@@ -10,7 +10,7 @@ internal static partial class DegradationCauses
     /// <summary>Promotes the finding of one slow endpoint, preferably the leader, and adds what the figures rule out.</summary>
     private static IEnumerable<DegradationEvidence> FindSlowRequests(ClusterWindow window) =>
         from finding in window.Findings
-        where finding is { Cause: { State: EndpointState.Slow, Action: RemediationAction.Look }, IsAlwaysConsequence: false }
+        where finding is { Cause: { State: EndpointState.Slow, Action: RemediationAction.Investigate }, IsAlwaysConsequence: false }
             && window.Members.Any(member => member.Label == finding.Endpoint && member.IsSlow)
         orderby finding.Endpoint != window.Leader?.Label
         select new DegradationEvidence(finding with

@@ -12,7 +12,7 @@ internal static partial class EndpointCauses
 
     // The member has not received the entries that the other members have committed since the alarm.
     public static readonly Cause StaleNoSpaceAlarm =
-        new("alarm_is_over", AlertCatalog.AlarmNoSpace, RemediationAction.Look)
+        new("alarm_is_over", AlertCatalog.AlarmNoSpace, RemediationAction.Investigate)
         {
             PresentTense = "still reports a disarmed alarm",
             PastTense = "still reported a disarmed alarm",
@@ -55,7 +55,7 @@ internal static partial class EndpointCauses
             FormatEvidence = static (endpoint, _) => EndpointFindings.DescribeDatabaseSize(endpoint.Probes),
         };
 
-    public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.Free, RemediationTarget.Space)
+    public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
     {
         RequiredEvidence = "A NOSPACE alarm.",
         PresentTense = "is out of database space",
@@ -104,7 +104,7 @@ internal static partial class EndpointCauses
                 && compared == cluster.View.Voters?.Count,
         };
 
-    public static readonly Cause CorruptAlarm = new("corrupt", AlertCatalog.AlarmCorrupt, RemediationAction.Look)
+    public static readonly Cause CorruptAlarm = new("corrupt", AlertCatalog.AlarmCorrupt, RemediationAction.Investigate)
     {
         PresentTense = "has a CORRUPT alarm",
         PastTense = "had a CORRUPT alarm",

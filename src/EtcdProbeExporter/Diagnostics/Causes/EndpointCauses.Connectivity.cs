@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     public static readonly Cause DnsServerUnresponsive =
-        new("name_server_silent", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Names)
+        new("name_server_silent", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Dns)
         {
             RequiredEvidence = "No DNS server responds to the lookup.",
             PresentTense = "cannot be resolved (no DNS server responds to the exporter)",
@@ -21,7 +21,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause DnsNameNotFound =
-        new("name_unknown", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("name_unknown", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "The DNS lookup returns no address.",
             PresentTense = "cannot be resolved (the DNS lookup returns no address)",
@@ -33,7 +33,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause WrongScheme =
-        new("wrong_scheme", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("wrong_scheme", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "The TLS handshake shows the other scheme, or the endpoint has closed every connection.",
             PresentTense = "is configured with the wrong scheme (http or https)",
@@ -53,7 +53,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause TlsPeerNotEtcd =
-        new("not_etcd", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("not_etcd", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "The response is not from etcd.",
             PresentTense = "is not an etcd client port",
@@ -72,7 +72,7 @@ internal static partial class EndpointCauses
 
     // The member responds to its peers but not to clients, so a restart would not help.
     public static readonly Cause PartitionedFromClients =
-        new("cut_from_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
+        new("cut_from_clients", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
         {
             RequiredEvidence = "The member serves no clients, but its peers still receive its raft messages.",
             PresentTense = "is unreachable for clients",
@@ -113,7 +113,7 @@ internal static partial class EndpointCauses
 
     // Starting the member would fail.
     public static readonly Cause DownWithFullDisk =
-        new("down_with_full_disk", AlertCatalog.EndpointDown, RemediationAction.Free, RemediationTarget.Disk)
+        new("down_with_full_disk", AlertCatalog.EndpointDown, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
         {
             RequiredEvidence = "A member on the exporter's node is down, and the file system of disk.path is full.",
             PresentTense = "is down, and its disk is full",
@@ -126,7 +126,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause NotAcceptingConnections =
-        new("closed_to_new_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
+        new("closed_to_new_clients", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
         {
             RequiredEvidence = "The established connection works, but new connections fail.",
             PresentTense = "is not accepting new connections",
@@ -137,7 +137,7 @@ internal static partial class EndpointCauses
         };
 
     // A node that is down and a firewall that drops packets look the same.
-    public static readonly Cause Unreachable = new("unreachable", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause Unreachable = new("unreachable", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "is unreachable",
         PastTense = "was unreachable",
@@ -145,7 +145,7 @@ internal static partial class EndpointCauses
     };
 
     // Without peer traffic samples, a hung process, a member that is waiting for quorum and a broken network path look the same.
-    public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "is unresponsive",
         PastTense = "was unresponsive",
@@ -166,7 +166,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause LargePacketsLost =
-        new("large_packets_lost", AlertCatalog.LargePacketsLost, RemediationAction.Open, RemediationTarget.Way)
+        new("large_packets_lost", AlertCatalog.LargePacketsLost, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
         {
             RequiredEvidence = "Requests with 4 KiB values fail while small ones succeed.",
             PresentTense = "is unreachable for large packets",

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     public static readonly Cause NoClientCertificate =
-        new("no_client_certificate", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        new("no_client_certificate", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "The TLS handshake requests a certificate, and none is configured.",
             PresentTense = "requires a client certificate, but the exporter has none",
@@ -31,7 +31,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause ClientCertificateRejected =
-        new("client_certificate_refused", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        new("client_certificate_refused", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "The endpoint rejects the client certificate.",
             PresentTense = "rejects the exporter's client certificate",
@@ -52,7 +52,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause CertificateNameMismatch =
-        new("certificate_of_another_name", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("certificate_of_another_name", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "The presented certificate does not list the configured name.",
             PresentTense = "presents a certificate for a different hostname",
@@ -63,7 +63,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause CertificateUntrusted =
-        new("certificate_untrusted", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        new("certificate_untrusted", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "The presented certificate does not chain to the configured CA.",
             PresentTense = "presents a certificate from a CA that the exporter does not trust",
@@ -73,7 +73,7 @@ internal static partial class EndpointCauses
             Condition = WhenProblemIs(ConnectionProblem.CertificateUntrusted),
         };
 
-    public static readonly Cause TlsHandshakeFailed = new("tls_error", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause TlsHandshakeFailed = new("tls_error", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "fails the TLS handshake",
         PastTense = "failed the TLS handshake",
@@ -81,7 +81,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause NoUser =
-        new("no_user", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        new("no_user", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "etcd responds with \"user name is empty\".",
             PresentTense = "requires authentication, but the exporter has no user configured",
@@ -93,7 +93,7 @@ internal static partial class EndpointCauses
         };
 
     public static readonly Cause UserRejected =
-        new("unauthorized", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        new("unauthorized", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "etcd rejects the login or denies permission.",
             PresentTense = "rejects the exporter's user",

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     public static readonly Cause LeasesNotRenewed =
-        new("not_renewed", AlertCatalog.LeaseFailingPage, RemediationAction.Look)
+        new("not_renewed", AlertCatalog.LeaseFailingPage, RemediationAction.Investigate)
         {
             PresentTense = "is not renewing leases",
             PastTense = "did not renew leases",
@@ -23,13 +23,13 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Consequence,
     };
 
-    public static readonly Cause LeaseExpiredEarly = new("ended_early", AlertCatalog.LeaseFailingTicket, RemediationAction.Look)
+    public static readonly Cause LeaseExpiredEarly = new("ended_early", AlertCatalog.LeaseFailingTicket, RemediationAction.Investigate)
     {
         PresentTense = "expired a lease early",
         PastTense = "expired a lease early",
     };
 
-    public static readonly Cause LeaseNotExpiring = new("never_ends", AlertCatalog.LeaseFailingTicket, RemediationAction.Look)
+    public static readonly Cause LeaseNotExpiring = new("never_ends", AlertCatalog.LeaseFailingTicket, RemediationAction.Investigate)
     {
         PresentTense = "is not expiring an abandoned lease",
         PastTense = "did not expire an abandoned lease",
@@ -37,7 +37,7 @@ internal static partial class EndpointCauses
 
     // The member's writes succeed, so a restart would not pass the disruption gate.
     public static readonly Cause WatchStalled =
-        new("watch_silent", AlertCatalog.WatchStalled, RemediationAction.Look)
+        new("watch_silent", AlertCatalog.WatchStalled, RemediationAction.Investigate)
         {
             PresentTense = "is not delivering watch events",
             PastTense = "did not deliver watch events",
@@ -46,7 +46,7 @@ internal static partial class EndpointCauses
             IsSymptomOf = Symptoms.OnAnyMember,
         };
 
-    public static readonly Cause WatchStarved = new("watch_starved", AlertCatalog.WatchStarved, RemediationAction.Look)
+    public static readonly Cause WatchStarved = new("watch_starved", AlertCatalog.WatchStarved, RemediationAction.Investigate)
     {
         PresentTense = "is delaying watch events",
         PastTense = "delayed watch events",

@@ -14,7 +14,7 @@ internal static partial class EndpointCauses
 
     // A member on the same host that has not started yet is likely the replacement, which will use the same endpoint.
     public static readonly Cause Removed =
-        new("removed", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("removed", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "The member that last responded at the endpoint is not in the member list.",
             PresentTense = "was removed from the cluster but is still probed",
@@ -28,7 +28,7 @@ internal static partial class EndpointCauses
         };
 
     // Members that lose their data and bootstrap again form an empty cluster. This member may then hold the only copy of the data.
-    public static readonly Cause InOriginalCluster = new("original_cluster", AlertCatalog.MemberListMismatch, RemediationAction.Look)
+    public static readonly Cause InOriginalCluster = new("original_cluster", AlertCatalog.MemberListMismatch, RemediationAction.Investigate)
     {
         RequiredEvidence = "The member kept its cluster ID, while most endpoints changed to a new one.",
         PresentTense = "is in the original cluster, but the other endpoints form a new one",
@@ -39,7 +39,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause ForeignCluster =
-        new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "The endpoint reports another cluster ID.",
             PresentTense = "belongs to another cluster",
@@ -54,7 +54,7 @@ internal static partial class EndpointCauses
         PastTense = "did not complete writes while it was catching up",
         ShortText = "catching up",
         State = EndpointState.WriteStalled,
-        StallLocations = [StallLocation.Unclear],
+        StallLocations = [StallLocation.Undetermined],
         Specificity = Specificity.Vague,
         Condition = static (endpoint, cluster) =>
             endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < CatchUpGracePeriod
@@ -78,7 +78,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause PartitionedFromPeers =
-        new("cut_from_peers", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
+        new("cut_from_peers", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.PeerNetwork)
         {
             RequiredEvidence = "A quorum has a leader, and the member's metrics show no heartbeats from it.",
             PresentTense = "has no leader",
@@ -92,7 +92,7 @@ internal static partial class EndpointCauses
         };
 
     // A partition and a disk that stalled during an election look the same without the member's metrics.
-    public static readonly Cause NotFollowingLeader = new("no_leader", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause NotFollowingLeader = new("no_leader", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "has no leader",
         PastTense = "had no leader",
@@ -102,7 +102,7 @@ internal static partial class EndpointCauses
         IsSymptomOf = Symptoms.OnAnyMember,
     };
 
-    public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Look)
+    public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Investigate)
     {
         PresentTense = "has no leader",
         PastTense = "had no leader",
@@ -113,7 +113,7 @@ internal static partial class EndpointCauses
 
     // A stale claim is a symptom. If the disk is the cause, the finding for the stall has the evidence and the step.
     public static readonly Cause StaleLeader =
-        new("stale_leader", AlertCatalog.StaleLeader, RemediationAction.Look)
+        new("stale_leader", AlertCatalog.StaleLeader, RemediationAction.Investigate)
         {
             PresentTense = "is a stale leader",
             PastTense = "was a stale leader",

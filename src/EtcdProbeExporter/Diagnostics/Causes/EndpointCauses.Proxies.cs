@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     // A proxy or load balancer fronts several members, so the behavior of one member cannot be attributed to the endpoint.
-    public static readonly Cause ProxyPartlyUnresponsive = new("part_hangs", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause ProxyPartlyUnresponsive = new("part_hangs", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "times out on some requests",
         PastTense = "timed out on some requests",
@@ -32,7 +32,7 @@ internal static partial class EndpointCauses
         State = EndpointState.ReadStalled,
     };
 
-    public static readonly Cause ProxyPartlySlow = new("part_slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    public static readonly Cause ProxyPartlySlow = new("part_slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
         PresentTense = "fails or delays some requests",
         PastTense = "failed or delayed some requests",
@@ -44,7 +44,7 @@ internal static partial class EndpointCauses
         IsSymptomOf = Symptoms.Always,
     };
 
-    public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
+    public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
     {
         RequiredEvidence = "The proxy reports no backend, or closes connections without a response.",
         PresentTense = "is a proxy or load balancer with no available backend",

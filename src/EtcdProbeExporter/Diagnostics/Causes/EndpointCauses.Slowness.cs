@@ -26,7 +26,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause SlowClientNetwork =
-        new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+        new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
         {
             PresentTense = "is slow, even for requests that do not use the disk",
             PastTense = "was slow, even for requests that did not use the disk",
@@ -37,7 +37,7 @@ internal static partial class EndpointCauses
         };
 
     // A write through any member waits for the disk of a slow leader.
-    public static readonly Cause SlowLeader = new("slow_with_leader", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    public static readonly Cause SlowLeader = new("slow_with_leader", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
         PresentTense = "is slow, and so is the leader",
         PastTense = "was slow, and so was the leader",
@@ -49,7 +49,7 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause SlowPeerNetwork =
-        new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+        new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
         {
             PresentTense = "is slow, although no disk is slow",
             PastTense = "was slow, although no disk was slow",
@@ -59,7 +59,7 @@ internal static partial class EndpointCauses
             IsSymptomOf = Symptoms.Always,
         };
 
-    public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
         PresentTense = "is slow",
         PastTense = "was slow",

@@ -10,25 +10,25 @@ internal static partial class EndpointCauses
     private static readonly TimeSpan MinRememberedStall = TimeSpan.FromSeconds(3);
 
     // Heartbeats are small and take their own path, so they survive both a wrong MTU and blocked log output. The disk is ruled out.
-    public static readonly Cause EntriesNotAppended = new("entries_lost", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+    public static readonly Cause EntriesNotAppended = new("entries_lost", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
     {
         PresentTense = "responds to heartbeats but does not append entries",
         PastTense = "responded to heartbeats but did not append entries",
         ShortText = "not appending entries",
         State = EndpointState.WriteStalled,
-        StallLocations = [StallLocation.Log, StallLocation.Unclear],
+        StallLocations = [StallLocation.Wal, StallLocation.Undetermined],
         Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true },
         IsSymptomOf = Symptoms.OnDegradedMember,
     };
 
     // Without the member's metrics, a stopped raft index looks the same whether the disk is stalled or no entries arrive.
-    public static readonly Cause RaftIndexStopped = new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+    public static readonly Cause RaftIndexStopped = new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
     {
         PresentTense = "is not committing entries",
         PastTense = "did not commit entries",
         ShortText = "raft index stopped",
         State = EndpointState.WriteStalled,
-        StallLocations = [StallLocation.Log],
+        StallLocations = [StallLocation.Wal],
         IsSymptomOf = Symptoms.OnDegradedMember,
     };
 
@@ -40,14 +40,14 @@ internal static partial class EndpointCauses
             PastTense = "could not write its WAL to disk",
             ShortText = "disk stalled",
             State = EndpointState.WriteStalled,
-            StallLocations = [StallLocation.Log, StallLocation.Disk],
+            StallLocations = [StallLocation.Wal, StallLocation.Disk],
             Condition = static (endpoint, _) => endpoint.Stall == StallLocation.Disk || IsWalWriteBlocked(endpoint.Probes),
             Replaces = IsStillDiskStall,
             IsSymptomOf = Symptoms.WhileFsyncsComplete,
         };
 
     // A long transaction, a snapshot, a defragmentation and a hung disk all block the backend. A stop would prolong the first three.
-    public static readonly Cause BackendStalled = new("backend_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+    public static readonly Cause BackendStalled = new("backend_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
     {
         PresentTense = "has a blocked backend database",
         PastTense = "had a blocked backend database",
@@ -58,30 +58,30 @@ internal static partial class EndpointCauses
     };
 
     public static readonly Cause WritesTimeOutOnPeerNetwork =
-        new("slow_peers", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+        new("slow_peers", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
         {
             PresentTense = "times out on writes, although no disk is slow",
             PastTense = "timed out on writes, although no disk was slow",
             ShortText = "writes time out",
             State = EndpointState.WriteStalled,
-            StallLocations = [StallLocation.Unclear],
+            StallLocations = [StallLocation.Undetermined],
             Specificity = Specificity.Vague,
             Condition = IsSlowDespiteFastDisks,
             IsSymptomOf = Symptoms.OnAnyMember,
             FormatEvidence = EndpointFindings.DescribeFailures,
         };
 
-    public static readonly Cause WritesStalled = new("writes_hang", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+    public static readonly Cause WritesStalled = new("writes_hang", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
     {
         PresentTense = "is not completing writes",
         PastTense = "did not complete writes",
         State = EndpointState.WriteStalled,
-        StallLocations = [StallLocation.Unclear],
+        StallLocations = [StallLocation.Undetermined],
         Specificity = Specificity.Vague,
         IsSymptomOf = Symptoms.OnAnyMember,
     };
 
-    public static readonly Cause ApplyStalled = new("applies_nothing", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
+    public static readonly Cause ApplyStalled = new("applies_nothing", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
     {
         PresentTense = "persists entries but does not apply them",
         PastTense = "persisted entries but did not apply them",
@@ -97,7 +97,7 @@ internal static partial class EndpointCauses
         State = EndpointState.Defragmenting,
     };
 
-    public static readonly Cause ReadsStalled = new("reads_stand", AlertCatalog.EndpointReadStalled, RemediationAction.Look)
+    public static readonly Cause ReadsStalled = new("reads_stand", AlertCatalog.EndpointReadStalled, RemediationAction.Investigate)
     {
         PresentTense = "is not serving linearizable reads",
         PastTense = "did not serve linearizable reads",

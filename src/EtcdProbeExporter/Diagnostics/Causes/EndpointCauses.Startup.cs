@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     // The peer port shows only that the process runs. Without the member's metrics, the other members must show that it has not joined.
-    public static readonly Cause NotJoined = new("not_joined", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause NotJoined = new("not_joined", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         RequiredEvidence = "The member's metrics or peer port responds, its client port does not, and it follows no leader.",
         PresentTense = "is running but has not joined the cluster",
@@ -21,7 +21,7 @@ internal static partial class EndpointCauses
     };
 
     // The member may be catching up, or something in front of its client port may be holding the connections.
-    public static readonly Cause RunningNotServing = new("not_serving", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause RunningNotServing = new("not_serving", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "is running but does not respond on its client port",
         PastTense = "was running but did not respond on its client port",
@@ -40,7 +40,7 @@ internal static partial class EndpointCauses
             !endpoint.Restarts.IsRepeated && IsRefusing(endpoint) && IsAliveForPeers(endpoint, cluster),
     };
 
-    public static readonly Cause RestartingRepeatedly = new("restarting", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause RestartingRepeatedly = new("restarting", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "has gone down repeatedly",
         PastTense = "went down repeatedly",

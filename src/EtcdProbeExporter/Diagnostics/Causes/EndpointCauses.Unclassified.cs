@@ -17,7 +17,7 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, _) => !endpoint.Probes.IsFirstRoundComplete,
     };
 
-    public static readonly Cause Unknown = new("unknown", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause Unknown = new("unknown", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "is in an unknown state",
         PastTense = "was in an unknown state",
@@ -25,7 +25,7 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Vague,
     };
 
-    public static readonly Cause Flapping = new("comes_and_goes", AlertCatalog.EndpointDown, RemediationAction.Look)
+    public static readonly Cause Flapping = new("comes_and_goes", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
         PresentTense = "is flapping",
         PastTense = "was flapping",

@@ -35,13 +35,13 @@ internal static class LatentCauses
         };
 
     public static readonly Cause CredentialsUnusable =
-        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Correct, RemediationTarget.Credentials)
+        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Reconfigure, RemediationTarget.Credentials)
         {
             RequiredEvidence = "The exporter's credential files have changed and cannot be loaded.",
         };
 
     public static readonly Cause NotInMemberList =
-        new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "An endpoint points to a member that is not in the member list.",
         };
@@ -63,33 +63,33 @@ internal static class LatentCauses
     };
 
     public static readonly Cause DuplicateMember =
-        new("duplicate_member", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
+        new("duplicate_member", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "Two endpoints point to the same member.",
         };
 
-    public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Look)
+    public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Investigate)
     {
         RequiredEvidence = "The members report different member lists, or the list exceeds the discovery limit.",
     };
 
-    public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Look)
+    public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Investigate)
     {
         RequiredEvidence = "A member runs a release with a known data loss or inconsistency bug.",
     };
 
-    public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Look)
+    public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Investigate)
     {
         RequiredEvidence = "A database has almost reached its quota.",
     };
 
-    public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Look)
+    public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Investigate)
     {
         RequiredEvidence = "A database uses 80% of its quota.",
     };
 
     public static readonly Cause NotCompacted =
-        new("not_compacted", AlertCatalog.DatabaseQuotaLow, RemediationAction.Free, RemediationTarget.Space)
+        new("not_compacted", AlertCatalog.DatabaseQuotaLow, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
         {
             RequiredEvidence = "A database uses 80% of its quota, and holds more than ten revisions for each key.",
         };
@@ -97,34 +97,34 @@ internal static class LatentCauses
     public static readonly Cause FillingUpWithoutCompaction = NotCompacted with { Alert = AlertCatalog.DatabaseFillingUp };
 
     public static readonly Cause DiskSpaceLow =
-        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.Free, RemediationTarget.Disk)
+        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
         {
             RequiredEvidence = "The file system of disk.path is running out of space or inodes.",
         };
 
     public static readonly Cause DiskFull =
-        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.Free, RemediationTarget.Disk)
+        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
         {
             RequiredEvidence = "The file system of disk.path is almost full.",
             FindUrgency = static (_, findings, state) => MayKeepMemberDown(findings, state) ? Urgency.BlocksRecovery : null,
         };
 
-    public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Look)
+    public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Investigate)
     {
         RequiredEvidence = "A member is close to its open file limit.",
     };
 
-    public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Look)
+    public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Investigate)
     {
         RequiredEvidence = "The backups cannot be listed.",
     };
 
-    public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Look)
+    public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Investigate)
     {
         RequiredEvidence = "The newest backup is too old, or there is none.",
     };
 
-    public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Look)
+    public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Investigate)
     {
         RequiredEvidence = "The newest backup is much smaller than the earlier ones.",
     };

@@ -1,29 +1,38 @@
+using System.Text.Json.Serialization;
+
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 /// <summary>
 /// The action of a first step, ordered with the quickest and safest first. If several members fail, one that only needs to be started is
-/// brought back first. The member names are public JSON values and must not change.
+/// brought back first. Each member is a public JSON value.
 /// </summary>
 internal enum RemediationAction
 {
     Start,
     Restart,
 
-    /// <summary>Restore connectivity.</summary>
-    Open,
+    [JsonStringEnumMemberName("open")]
+    RestoreConnectivity,
+
     Repair,
     Renew,
-    Correct,
-    Free,
+
+    [JsonStringEnumMemberName("correct")]
+    Reconfigure,
+
+    [JsonStringEnumMemberName("free")]
+    ReclaimSpace,
+
     Disarm,
     Replace,
     Stop,
 
-    /// <summary>Reduce the load.</summary>
-    Relieve,
+    [JsonStringEnumMemberName("relieve")]
+    ReduceLoad,
 
-    /// <summary>Investigate, because the remediation is not known yet.</summary>
-    Look,
+    /// <summary>The remediation is not known yet.</summary>
+    [JsonStringEnumMemberName("look")]
+    Investigate,
 
     /// <summary>The problem resolves itself.</summary>
     Wait,

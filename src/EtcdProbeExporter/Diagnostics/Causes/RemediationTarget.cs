@@ -1,9 +1,12 @@
+using System.Text.Json.Serialization;
+
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-/// <summary>The target of a remediation action. The member names are public JSON values and must not change.</summary>
+/// <summary>The target of a remediation action. Each member is a public JSON value.</summary>
 internal enum RemediationTarget
 {
-    Nothing,
+    [JsonStringEnumMemberName("nothing")]
+    None,
 
     /// <summary>The member's process.</summary>
     Member,
@@ -12,13 +15,15 @@ internal enum RemediationTarget
     LogReader,
 
     /// <summary>The network path from clients to the endpoint.</summary>
-    Way,
+    [JsonStringEnumMemberName("way")]
+    ClientNetwork,
 
     /// <summary>The network between this member and its peers.</summary>
-    Network,
+    [JsonStringEnumMemberName("network")]
+    PeerNetwork,
 
-    /// <summary>DNS resolution.</summary>
-    Names,
+    [JsonStringEnumMemberName("names")]
+    Dns,
 
     /// <summary>The certificate that the endpoint presents to clients.</summary>
     Certificate,
@@ -36,7 +41,8 @@ internal enum RemediationTarget
     Credentials,
 
     /// <summary>Space in the backend database.</summary>
-    Space,
+    [JsonStringEnumMemberName("space")]
+    DatabaseSpace,
 
     /// <summary>An alarm that etcd has raised.</summary>
     Alarm,

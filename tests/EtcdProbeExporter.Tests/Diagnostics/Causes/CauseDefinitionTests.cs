@@ -42,13 +42,13 @@ public sealed class CauseDefinitionTests
     public void Each_runbook_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
     {
         definition.StepTemplate.Should().NotBeEmpty();
-        if (definition.Action != RemediationAction.Look)
+        if (definition.Action != RemediationAction.Investigate)
         {
             // The verbs are public JSON values. For two of them, the runbooks use the standard term instead.
             var verb = definition.Action switch
             {
-                RemediationAction.Open => "Restore",
-                RemediationAction.Relieve => "Reduce",
+                RemediationAction.RestoreConnectivity => "Restore",
+                RemediationAction.ReduceLoad => "Reduce",
                 var other =>
                 other.ToString()
             };
@@ -61,7 +61,7 @@ public sealed class CauseDefinitionTests
     {
         var undetermined = EndpointCauses.All.Where(cause => cause.RequiredEvidence.Length == 0).ToList();
 
-        undetermined.Should().NotBeEmpty().And.AllSatisfy(cause => cause.Action.Should().Be(RemediationAction.Look, cause.Name));
+        undetermined.Should().NotBeEmpty().And.AllSatisfy(cause => cause.Action.Should().Be(RemediationAction.Investigate, cause.Name));
         undetermined.Where(cause => cause.State is not null).Should()
             .AllSatisfy(cause => cause.StepTemplate.Should().StartWith("Cause not determined. ", cause.Name));
     }
@@ -237,7 +237,7 @@ public sealed class CauseDefinitionTests
             stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Disk)));
 
         FormatStep(diagnosed).Should().Be("start member");
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Look);
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Investigate);
         diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().Contain("the cluster may need it for quorum.");
     }
 
@@ -400,7 +400,7 @@ public sealed class CauseDefinitionTests
                 };
             var cluster = DiagnosisSequence.Sustain(TestClusters.CreateState(
                 [hung, .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3)))],
-                stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log)));
+                stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Wal)));
             return (cluster.FirstStep!.Cause.Name, FormatStep(cluster));
         }
     }
@@ -445,7 +445,7 @@ public sealed class CauseDefinitionTests
 
         var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(
             [slow, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))],
-            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)));
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Undetermined)));
 
         (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be(("writes_hang", "look "));
         GetCauseAndStep(WithSlowDisk(diagnosed.State, "m1:2379")).Should().Be(("slow_disk", "relieve disk"));
@@ -463,7 +463,7 @@ public sealed class CauseDefinitionTests
     {
         var gateway = CreateFailingEndpoint(FailureReason.Timeout, null) with { Kind = EndpointKind.Gateway };
         var cluster =
-            TestClusters.CreateState([gateway], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear));
+            TestClusters.CreateState([gateway], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Undetermined));
 
         var diagnosed = Diagnosis.Diagnose(cluster);
 
@@ -510,5 +510,5 @@ public sealed class CauseDefinitionTests
 
     private static string FormatStep(Diagnosis diagnosed) =>
         $"{diagnosed.FirstStep!.Action.Label()} "
-        + $"{(diagnosed.FirstStep.Target == RemediationTarget.Nothing ? "" : diagnosed.FirstStep.Target.Label())}";
+        + $"{(diagnosed.FirstStep.Target == RemediationTarget.None ? "" : diagnosed.FirstStep.Target.Label())}";
 }

@@ -78,5 +78,5 @@ public sealed class CauseReferenceTests
         '\n', causes.DistinctBy(cause => cause.Name).Select(c => $"| `{c.Name}` | {c.RequiredEvidence} | {FormatAction(c)} |"));
 
     private static string FormatAction(Cause cause) =>
-        $"`{cause.Action.Label()}`{(cause.Target == RemediationTarget.Nothing ? "" : $" `{cause.Target.Label()}`")}";
+        $"`{cause.Action.Label()}`{(cause.Target == RemediationTarget.None ? "" : $" `{cause.Target.Label()}`")}";
 }

@@ -15,7 +15,7 @@ public sealed class DegradationReportingTests
     private readonly SimulatedCluster _cluster = new();
 
     [Theory]
-    [InlineData(nameof(StallLocation.Unclear), "slow_disk")]
+    [InlineData(nameof(StallLocation.Undetermined), "slow_disk")]
     [InlineData(nameof(StallLocation.Backend), "backend_hangs")]
     public void Endpoint_label_keeps_a_specific_cause_that_a_degradation_explains(string stall, string cause)
     {

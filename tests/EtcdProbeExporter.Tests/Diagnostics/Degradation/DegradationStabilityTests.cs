@@ -149,7 +149,7 @@ public sealed class DegradationStabilityTests
     }
 
     [Theory]
-    [InlineData(8, "slow_disk", nameof(RemediationAction.Relieve))]
+    [InlineData(8, "slow_disk", nameof(RemediationAction.ReduceLoad))]
     [InlineData(20, "disk_hangs", nameof(RemediationAction.Stop))]
     public void Slow_disk_leads_to_a_stop_only_when_its_fsyncs_no_longer_complete(int secondsSinceFsync, string cause, string action)
     {

@@ -17,7 +17,7 @@ internal sealed record SimulatedMember(double Put = 0.002, double Get = 0.001, d
     public EndpointState State { get; init; } =
         Put >= 5 ? EndpointState.WriteStalled : Put >= 1 ? EndpointState.Slow : EndpointState.Healthy;
 
-    public StallLocation? Stall { get; init; } = Put >= 5 ? StallLocation.Unclear : null;
+    public StallLocation? Stall { get; init; } = Put >= 5 ? StallLocation.Undetermined : null;
 
     public MemberMetricsSummary Metrics { get; init; } = SimulatedCluster.WithFsyncs(0.001);
 

@@ -40,7 +40,7 @@ public sealed class FailureToleranceTests
         var list = TestMembers.MemberList(3);
         EndpointHealth[] members =
         [
-            Endpoint(1, 1, EndpointState.WriteStalled, list) with { Stall = StallLocation.Log },
+            Endpoint(1, 1, EndpointState.WriteStalled, list) with { Stall = StallLocation.Wal },
             Endpoint(2, 2, EndpointState.Healthy, list),
             TestMembers.Endpoint("m3:2379", null, state: EndpointState.WriteStalled, lastMember: 3) with { Stall = StallLocation.Database },
         ];
