@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs Stryker.NET mutation testing on the Verdicts and Etcd directories. A surviving mutant indicates a test gap or redundant code.
+# Runs Stryker.NET mutation testing on the Health and Etcd directories. A surviving mutant indicates a test gap or redundant code.
 #   ./eng/mutation.sh [FILE...]     for example: ./eng/mutation.sh 'Health/Consensus/*.cs' '!Health/EndpointState.cs'
 # A full run takes about an hour on two cores, at low priority. It prints the surviving mutants and the score, and exits with 1 if the
 # score is below 90%. The HTML report is artifacts/mutation/reports/mutation-report.html.
@@ -31,8 +31,8 @@ jq -r '
     | select(.status | IN("Survived", "NoCoverage"))
     | .location as $l
     | ($source | split("\n")[$l.start.line - 1][$l.start.column - 1:(if $l.end.line == $l.start.line then $l.end.column - 1 else null end)]) as $original
-    | "\($file | sub(".*/src/EtcdProbeExporter/"; "")):\($l.start.line) \(.status): \($original) -> \(.replacement | gsub("\\s+"; " "))"),
-  ([.files | to_entries[] | .key as $file | .value.mutants[] | counted | {directory: ($file | sub(".*/src/EtcdProbeExporter/"; "") | split("/")[0]), status}]
+    | "\($file | sub(".*/src/EtcdProbeExporter.Core/"; "")):\($l.start.line) \(.status): \($original) -> \(.replacement | gsub("\\s+"; " "))"),
+  ([.files | to_entries[] | .key as $file | .value.mutants[] | counted | {directory: ($file | sub(".*/src/EtcdProbeExporter.Core/"; "") | split("/")[0]), status}]
     | group_by(.directory)[] | "\(.[0].directory): \(score) killed"),
   ([.files[].mutants[] | counted] | "all: \(score) killed")' "$report"
 exit $failed

@@ -1,11 +1,12 @@
 # See eng/mutation.sh. Options: https://stryker-mutator.io/docs/stryker-net/configuration
 stryker-config:
-  project: EtcdProbeExporter.csproj
+  project: EtcdProbeExporter.Core.csproj
   configuration: Debug
   mutate:
     - Health/**/*.cs
     - Monitoring/ClusterStateLogger.cs
     - Etcd/*.cs
+    - Etcd/Sampling/*.cs
   # Runs the tests of the mutated code and of its consumers. Tests that take seconds, measure time or start processes (simulations,
   # fuzzing, misbehaving peers, scheduling) are excluded because they would run once per mutant. The split-brain simulation is also
   # excluded so that every killed mutant is covered by a readable example test.

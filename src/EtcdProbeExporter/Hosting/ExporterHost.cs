@@ -34,7 +34,7 @@ internal static partial class ExporterHost
 
         var builder = CreateBuilder(loaded, environment, loggerFactory);
         builder.Services
-            .AddExporterMetrics()
+            .AddEtcdProbeCore(FeatureMetrics.Definitions, configuration.Web.NativeHistogramsOnly)
             .AddIncidents(configuration.Journal)
             .AddDiskProbe(configuration.Disk)
             .AddProbing()
@@ -70,8 +70,7 @@ internal static partial class ExporterHost
             .AddSingleton(environment)
             .AddSingleton(environment.Time)
             .AddSingleton(environment.Pauses)
-            .AddSingleton(loggerFactory)
-            .AddSingleton(new InternalErrorReporter(environment.Time, loggerFactory.CreateLogger(LogCategories.InternalErrors)));
+            .AddSingleton(loggerFactory);
         return builder;
     }
 

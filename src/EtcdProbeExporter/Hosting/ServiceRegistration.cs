@@ -16,14 +16,6 @@ namespace EtcdProbeExporter.Hosting;
 /// </summary>
 internal static class ServiceRegistration
 {
-    public static IServiceCollection AddExporterMetrics(this IServiceCollection services) =>
-        services.AddSingleton(provider => new MetricsCollector(
-            provider.GetRequiredService<TimeProvider>(),
-            (BuildInformation.Current.Version, BuildInformation.Current.Revision),
-            provider.GetRequiredService<InternalErrorReporter>(),
-            provider.GetRequiredService<PauseDetector>().Throttling,
-            FeatureMetrics.Definitions));
-
     public static IServiceCollection AddIncidents(this IServiceCollection services, JournalConfiguration journal)
     {
         if (journal.File is not null)
@@ -43,7 +35,6 @@ internal static class ServiceRegistration
             provider.CreateLogger(LogCategories.Probing)));
 
     public static IServiceCollection AddProbing(this IServiceCollection services) => services
-        .AddSingleton<ClusterContextFactory>()
         .AddSingleton<ClusterManager>()
         .AddSingleton<ReloadReporter>()
         .AddSingleton<ProbingService>()
@@ -65,13 +56,7 @@ internal static class ServiceRegistration
             kestrel.AddServerHeader = false;
             Listeners.Configure(kestrel, web, provider.GetService<WebConfigMonitor>());
         });
-        Routes.AddServices(services);
-        return services.AddSingleton(web).AddSingleton<Routes>().AddSingleton(provider =>
-        {
-            var metrics = provider.GetRequiredService<MetricsCollector>();
-            return new MetricsEndpoint(
-                metrics.Registry, metrics.Refresh, provider.GetRequiredService<InternalErrorReporter>(), web.NativeHistogramsOnly);
-        });
+        return services.AddSingleton(web).AddSingleton<Routes>();
     }
 
     private static LivenessMonitor CreateLivenessMonitor(IServiceProvider provider)

@@ -4,7 +4,6 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.StatusPage;
-using Microsoft.AspNetCore.ResponseCompression;
 
 namespace EtcdProbeExporter.Web;
 
@@ -16,23 +15,6 @@ internal sealed class Routes(
     private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath) { Shard = exporter.Shard };
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
     private readonly RenderGuard _guard = new(errors);
-
-    /// <summary>Registers the services that <see cref="Map"/> requires.</summary>
-    public static void AddServices(IServiceCollection services)
-    {
-        services.AddRoutingCore();
-        services.AddResponseCompression(compression =>
-        {
-            // Label sets repeat on every line, so gzip reduces the size to about a tenth even at the provider's default (fastest) level.
-            // Other encodings such as Brotli add nothing, and no scraper requests them.
-            compression.Providers.Add<GzipCompressionProvider>();
-            compression.EnableForHttps = true; // No response contains secrets.
-            compression.MimeTypes =
-            [
-                .. ResponseCompressionDefaults.MimeTypes, "application/openmetrics-text", "application/vnd.google.protobuf",
-            ];
-        });
-    }
 
     public void Map(WebApplication app)
     {

@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Probing.Optional;

@@ -2,28 +2,19 @@ using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using DnsClient;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Hosting;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
 public sealed class CalledMethodsTests
 {
     /// <summary>
-    /// The client library can perform any operation on a cluster, but the exporter can call only the methods that its assembly references.
+    /// The client library can perform any operation on a cluster, but the exporter can call only the methods that its assemblies reference.
     /// </summary>
     [Fact]
     public void Exporter_references_only_the_allowed_etcd_client_methods()
     {
-        using var file = new PEReader(File.OpenRead(typeof(EtcdClient).Assembly.Location));
-        var metadata = file.GetMetadataReader();
-
-        var called = metadata.MemberReferences.Select(metadata.GetMemberReference)
-            .Where(member => member.Parent.Kind == HandleKind.TypeReference)
-            .Select(member => (
-                Type: metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)member.Parent).Name),
-                Method: metadata.GetString(member.Name)))
-            .Where(call => call.Type.EndsWith("Client", StringComparison.Ordinal)
-                && call.Type is not (nameof(HttpClient) or nameof(LookupClient)))
-            .Select(call => $"{call.Type}.{call.Method}");
+        var called = new[] { typeof(EtcdClient), typeof(ExporterHost) }.SelectMany(type => GetClientCalls(type.Assembly.Location));
 
         called.Should().BeEquivalentTo(
             "EtcdClient..ctor",
@@ -40,5 +31,21 @@ public sealed class CalledMethodsTests
             "LeaseClient.LeaseTimeToLiveAsync",
             "LeaseClient.LeaseRevokeAsync", // The exporter revokes only its own lease, which has no keys.
             "WatchClient.Watch");
+    }
+
+    private static List<string> GetClientCalls(string assembly)
+    {
+        using var file = new PEReader(File.OpenRead(assembly));
+        var metadata = file.GetMetadataReader();
+
+        return metadata.MemberReferences.Select(metadata.GetMemberReference)
+            .Where(member => member.Parent.Kind == HandleKind.TypeReference)
+            .Select(member => (
+                Type: metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)member.Parent).Name),
+                Method: metadata.GetString(member.Name)))
+            .Where(call => call.Type.EndsWith("Client", StringComparison.Ordinal)
+                && call.Type is not (nameof(HttpClient) or nameof(LookupClient)))
+            .Select(call => $"{call.Type}.{call.Method}")
+            .ToList();
     }
 }

@@ -1,5 +1,5 @@
 using System.Net;
-using EtcdProbeExporter.Web;
+using EtcdProbeExporter.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -38,7 +38,7 @@ internal sealed class TestServer : IAsyncDisposable
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(listen ?? (kestrel => kestrel.Listen(IPAddress.Loopback, 0)));
-        Routes.AddServices(builder.Services);
+        builder.Services.AddEtcdProbeCore();
         var app = builder.Build();
         map(app);
         await app.StartAsync();

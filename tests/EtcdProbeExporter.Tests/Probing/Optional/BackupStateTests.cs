@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Probing.Optional;
 

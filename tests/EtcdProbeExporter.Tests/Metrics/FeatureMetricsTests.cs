@@ -8,11 +8,8 @@ using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 
-/// <summary>
-/// Scrapes the core with and without the features on top of it. <see cref="ArchitectureTests"/> verifies that the core cannot load runbooks
-/// or rule templates.
-/// </summary>
-public sealed class CoreScrapeTests
+/// <summary>Tests the series that the application adds to those of the core.</summary>
+public sealed class FeatureMetricsTests
 {
     [Fact]
     public async Task Core_alone_probes_a_cluster_and_serves_its_metrics()
