@@ -79,7 +79,7 @@ public sealed class RunbookOpenShiftTests
         await node.PasteAsync(SaveSnapshot).StopsAsync(Pointer);
         await node.PasteAsync(TestWrite).StopsAsync("alarm:NOSPACE");
         (await node.PasteAsync(string.Join('\n', Compact, Defragment, DisarmNoSpace, TestWrite)).SucceedsAsync()).Should()
-            .Contain("Finished defragmenting");
+            .Contain("Finished defragmenting").And.NotContain("Snapshot saved", "the container may be read-only");
     }
 
     private static async Task AssertProceduresStopAsync(NodeCluster cluster)

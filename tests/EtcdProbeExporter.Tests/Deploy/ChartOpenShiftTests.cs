@@ -28,6 +28,7 @@ public sealed class ChartOpenShiftTests
             .Be("leaf-prometheus");
         objects.Get("ServiceMonitor")["spec"]!.AsObject().Select(field => field.Key).Should().BeEquivalentTo("selector", "endpoints");
         Helm.Render(OpenShift + "prometheusRule: { namespace: other }").Errors.Should().Contain("must be the exporter's namespace");
+        Helm.Render(OpenShift + "alertmanagerConfig: { namespace: other }").Errors.Should().Contain("must be the exporter's namespace");
     }
 
     [HelmFact]

@@ -32,7 +32,7 @@
 {{- end }}
 
 {{- if include "exporter.usesUserWorkloadMonitoring" . }}
-  {{- range $name, $values := pick .Values.AsMap "serviceMonitor" "prometheusRule" }}
+  {{- range $name, $values := pick .Values.AsMap "serviceMonitor" "prometheusRule" "alertmanagerConfig" }}
     {{- if and $values.namespace (ne $values.namespace (include "exporter.namespace" $)) }}
       {{- fail (printf "%s.namespace must be the exporter's namespace, because user-workload monitoring confines each object to its own" $name) }}
     {{- end }}
