@@ -15,6 +15,9 @@ internal static partial class DegradationCauses
     /// <summary>The minimum is low because a few expensive requests can use a whole core.</summary>
     private const double MinAddedRequestsPerSecond = 1;
 
+    /// <summary>Each exporter polls Status and MemberList a few times per second while it investigates a fault.</summary>
+    private const double MinAddedPollsPerSecond = 30;
+
     private const double MinAddedBytesPerSecond = 1e6;
 
     /// <summary>The bytes that weigh as much as one request when kinds of traffic are ranked. It is a rough estimate.</summary>
@@ -61,7 +64,7 @@ internal static partial class DegradationCauses
         var sent = HasGrown(usual.SentBytes, now.SentBytes, MinAddedBytesPerSecond) ? now.SentBytes - usual.SentBytes : 0;
         var received = HasGrown(usual.ReceivedBytes, now.ReceivedBytes, MinAddedBytesPerSecond);
         var (weight, index) = Enumerable.Range(0, ClientActivity.Methods.Length)
-            .Where(i => HasGrown(usual.Requests[i], now.Requests[i], MinAddedRequestsPerSecond))
+            .Where(i => HasGrown(usual.Requests[i], now.Requests[i], GetMinAddedRate(ClientActivity.Methods[i])))
             .Select(i => (now.Requests[i] - usual.Requests[i] + (i == ClientActivity.RangeIndex ? sent / BytesPerRequest : 0), i))
             .DefaultIfEmpty((0, -1)).Max();
         string[] changes =
@@ -73,6 +76,9 @@ internal static partial class DegradationCauses
         return string.Join(", and ", changes.Where(change => change.Length > 0)) is { Length: > 0 } text
             ? (weight + ((sent + (received ? now.ReceivedBytes : 0)) / BytesPerRequest), text)
             : null;
+
+        static double GetMinAddedRate(string method) =>
+            method is "Status" or "MemberList" ? MinAddedPollsPerSecond : MinAddedRequestsPerSecond;
 
         static bool HasGrown(double before, double after, double minimum) => after >= Math.Max(GrowthFactor * before, before + minimum);
 

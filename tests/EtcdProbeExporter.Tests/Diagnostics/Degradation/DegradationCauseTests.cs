@@ -114,6 +114,18 @@ public sealed class DegradationCauseTests
             .Be(("client_load", "m2", $"m2 is likely overloaded by clients: {growth}"));
     }
 
+    [Theory]
+    [InlineData(6, false)]
+    [InlineData(300, true)]
+    public void Status_requests_count_as_load_only_beyond_what_exporters_send(double rate, bool isReported)
+    {
+        var activity = Idle with { Requests = Idle.Requests.SetItem(ClientActivity.Methods.IndexOf("Status"), rate) };
+
+        var diagnosis = _cluster.Run(30, Healthy, new(0.7) { Metrics = WithFsyncs(0.6) with { RecentActivity = activity } }, Healthy)[^1];
+
+        diagnosis.MostUrgent!.Evidence.Contains("Status requests grew", StringComparison.Ordinal).Should().Be(isReported);
+    }
+
     [Fact]
     public void Client_load_is_still_named_when_the_members_history_holds_nothing_else()
     {
