@@ -19,7 +19,7 @@ internal sealed class MassFailureBenchmark(BenchmarkCluster fleet)
     private static readonly string[] Columns =
     [
         "exporter", "skipped as paused, %", "frozen members reported at 30s", "with a cause at 30s", "with a cause at 60s",
-        "healthy members with a problem", "healthy put p50, ms", "CPU, millicores", "memory, MB",
+        "healthy members with a problem", "healthy put p50, ms", "CPU, millicores", "memory, MB", "stopped for GC, %",
     ];
 
     public async Task RunAsync(IReadOnlyList<string> exporters)
@@ -49,6 +49,7 @@ internal sealed class MassFailureBenchmark(BenchmarkCluster fleet)
         await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat, times: 2);
         await Task.Delay(WarmUpDuration);
         var start = await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat);
+        var startedAt = TimeProvider.System.GetUtcNow();
         var healthy = await MeasurePeriodAsync();
 
         var follower = await fleet.FindFollowerAsync();
@@ -77,12 +78,14 @@ internal sealed class MassFailureBenchmark(BenchmarkCluster fleet)
             FormatChange(GetPutMedian(before), GetPutMedian(total)),
             FormatChange(1000 * healthy.Cores, 1000 * (first.Cores + second.Cores) / 2),
             FormatChange(healthy.Memory, Math.Max(first.Memory, second.Memory)),
+            FormatChange(GetGcPercentage(before, healthy.EndedAt - startedAt), GetGcPercentage(total, second.EndedAt - healthy.EndedAt)),
         ];
 
         async Task<Period> MeasurePeriodAsync() => new(
             (await ProcessUsage.MeasureAsync(process.Id, ScrapeInterval)).Cores,
             await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat),
-            exporter.Memory);
+            exporter.Memory,
+            TimeProvider.System.GetUtcNow());
 
         string CountCauses(ScrapeDelta delta) => string.Join(", ", delta.GetActiveSeries("etcd_probe_endpoint_cause_info")
             .Where(labels => frozenEndpoints.Contains(labels["etcd_endpoint"]))
@@ -98,9 +101,12 @@ internal sealed class MassFailureBenchmark(BenchmarkCluster fleet)
 
     private static double GetPutMedian(ScrapeDelta delta) => delta.GetQuantile(0.5, "etcd_probe_duration_seconds", "put");
 
+    private static double GetGcPercentage(ScrapeDelta delta, TimeSpan duration) =>
+        100 * delta.GetIncrease("dotnet_gc_pause_seconds_total") / duration.TotalSeconds;
+
     private static string FormatChange(double healthy, double frozen) =>
         Invariant($"{healthy:0.0} → {frozen:0.0} ({frozen / healthy:0.00})");
 
     /// <summary>The CPU usage between two scrapes, the second scrape, and the memory after it.</summary>
-    private sealed record Period(double Cores, byte[] Scrape, double Memory);
+    private sealed record Period(double Cores, byte[] Scrape, double Memory, DateTimeOffset EndedAt);
 }
