@@ -40,6 +40,9 @@ benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net10.0/EtcdProb
 log_step "microbenchmarks"
 (cd "$work" && dotnet "$benchmarks" parts --filter "*" --inProcess --join | sed -n '/^| /p')
 
+log_step "delays and misbehaving servers"
+TMPDIR=$work EXPORTER_PROGRAM=$work/now/etcd-probe-exporter dotnet "$benchmarks" delays
+
 for fleet in ${BENCHMARK_FLEETS-3:5s 9:100ms 300:1s}; do
   log_step "end-to-end benchmark: $fleet"
   TMPDIR=$work dotnet "$benchmarks" whole "${fleet%%:*}" "${fleet##*:}" "${exporters[@]}"

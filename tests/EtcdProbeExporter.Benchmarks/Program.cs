@@ -4,7 +4,8 @@ using EtcdProbeExporter.Benchmarks;
 using EtcdProbeExporter.Configuration.Parsing;
 
 // "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober if it is specified.
-// "frozen" measures the exporter while one member of every cluster is frozen.
+// "frozen" measures the exporter while one member of every cluster is frozen. "delays" measures the effect of misbehaving servers
+// and how long a graceful stop and a check take.
 switch (args)
 {
     case ["parts", .. var rest]:
@@ -27,8 +28,16 @@ switch (args)
         }
 
         return 0;
+    case ["delays"]:
+        await DelayBenchmark.RunAsync();
+        await using (var cluster = await BenchmarkCluster.StartAsync(3))
+        {
+            await new HostileServerBenchmark(cluster).RunAsync();
+        }
+
+        return 0;
     default:
         await Console.Error.WriteLineAsync(
-            "usage: benchmarks parts [BenchmarkDotNet flags] | whole ENDPOINTS INTERVAL EXPORTER… | frozen CLUSTERS EXPORTER…");
+            "usage: benchmarks parts [BenchmarkDotNet flags] | whole ENDPOINTS INTERVAL EXPORTER… | frozen CLUSTERS EXPORTER… | delays");
         return 2;
 }

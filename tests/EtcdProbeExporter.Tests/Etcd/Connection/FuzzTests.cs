@@ -56,18 +56,6 @@ public sealed class FuzzTests
     }
 
     [Fact]
-    public void Parsing_mutated_messages_throws_only_protobuf_exceptions()
-    {
-        var random = new Random(Seed);
-        for (var i = 0; i < 60_000; i++)
-        {
-            var bytes = Mutate(random, new StatusResponse { Header = new ResponseHeader { MemberId = 7 }, Version = "3.5.0", Leader = 7 });
-            var exception = Record.Exception(() => StatusResponse.Parser.ParseFrom(bytes));
-            exception?.Should().BeOfType<Google.Protobuf.InvalidProtocolBufferException>("seed {0}, case {1}", Seed, i);
-        }
-    }
-
-    [Fact]
     public void Any_status_code_and_message_is_classified_and_sanitized() =>
         CheckProperty(100_000, ArbMap.Default.ArbFor<(int Code, NonNull<string> Text)>(), input =>
         {

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 using Etcdserverpb;
 using Microsoft.AspNetCore.Http;
 
@@ -39,6 +40,21 @@ public sealed class GrpcStreamTests
 
         ids.Should().Equal(1, 2, 3);
         FailureReasons.Classify(end.Failure!).Should().Be(FailureReason.NoLeader);
+    }
+
+    /// <summary>A member that stops gracefully keeps its streams open, and waits for them before it transfers leadership.</summary>
+    [Fact]
+    public async Task Stream_is_closed_when_the_server_announces_a_graceful_stop()
+    {
+        using var server = new RawServer(peer => peer.Serve(id => peer.Send(
+            RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders, id, RawFrames.OkHeaders), RawFrames.GoAwayFrame((uint)id, 0))));
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
+        using var stream = (await connection.WatchAsync(LongTimeout)).Message!;
+        using var deadline = new CancellationTokenSource(LongTimeout);
+
+        var end = await stream.ReadAsync(deadline.Token);
+
+        FailureReasons.Classify(end.Failure!).Should().Be(FailureReason.Unavailable);
     }
 
     /// <summary>Simulates a watch on a key that is written at etcd's maximum rate.</summary>
