@@ -32,6 +32,9 @@ internal sealed record CliEnvironment(
     /// <summary>Lists the command lines of all visible processes in PID order. In a container, the first one is the exporter.</summary>
     public Func<IEnumerable<IReadOnlyList<string>>> GetCommandLines { get; init; } = () => [];
 
+    /// <summary>Called once when the exporter has started.</summary>
+    public Action OnStarted { get; init; } = () => { };
+
     public bool OutputIsTerminal { get; init; }
 
     public bool ErrorIsTerminal { get; init; }
@@ -80,6 +83,7 @@ internal sealed record CliEnvironment(
             Environment.GetEnvironmentVariable,
             RegularFile.ReadAllText)
         {
+            OnStarted = ProcessSetup.ReleaseStartupMemory,
             VariableNames = [.. Environment.GetEnvironmentVariables().Keys.Cast<string>()],
             GetCommandLines = ReadCommandLines,
             OutputIsTerminal = output && !Console.IsOutputRedirected,

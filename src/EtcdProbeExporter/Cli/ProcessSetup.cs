@@ -43,6 +43,16 @@ internal static class ProcessSetup
         return Shutdown.Token;
     }
 
+    /// <summary>
+    /// Returns the garbage of startup to the operating system. Much of what startup allocates survives, so the GC has raised its gen0
+    /// budget as it would for a large fleet. The second collection finds no survivors and lowers the budget again.
+    /// </summary>
+    public static void ReleaseStartupMemory()
+    {
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        GC.Collect(0);
+    }
+
     // A second SIGINT comes from a user who does not want to wait, so it terminates the process. A second SIGTERM comes from a supervisor
     // that signals both the process and its group, so the graceful shutdown continues.
     private static void OnSignal(PosixSignalContext signal)

@@ -98,6 +98,7 @@ internal static partial class ExporterHost
             return ExitCode.Failure;
         }
 
+        app.Services.GetRequiredService<CliEnvironment>().OnStarted();
         Log.Listening(logger, addresses, configuration.Clusters.Sum(c => c.Endpoints.Count), configuration.Clusters.Count);
         if (configuration.Shard.IsSharded)
         {
