@@ -1,72 +1,73 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.Generator;
 
 /// <summary>
-/// Generates the chart's files/rules.json: the rule templates with everything expanded that does not depend on a setting. The chart's
-/// _rules.tpl fills in the remaining placeholders.
+/// Writes the parsed rule templates as the chart's files/rules.json. Each part that depends on a setting becomes
+/// <c>${KIND:ARGUMENT}</c>, which the chart's _rules.tpl replaces.
 /// </summary>
 internal static class ChartRules
 {
-    /// <summary>Phrases with several lines include the indentation of an expression in its template file.</summary>
-    private const string ExpressionIndent = "\n          ";
-
-    private static readonly Dictionary<string, string> Phrases = ShippedFiles.ReadYamlTemplate("phrases.yml")
-        .ToDictionary(phrase => phrase.Key, phrase => phrase.Value.ToString().Replace(ExpressionIndent, "\n", StringComparison.Ordinal));
-
-    /// <summary>Makes <see cref="SelectorRewriter"/> insert a placeholder wherever it would insert matchers or cluster labels.</summary>
-    private static readonly RuleValues Placeholders =
-        new(new[] { "probe_selector", "etcd_selector", "cluster_labels" }.ToDictionary(key => key, key => $"${{{key}}}"));
-
     public static JsonObject Generate()
     {
-        var groups = AlertCatalog.Files.SelectMany(file => Yaml.ParseDocuments(file.Template).Single()["groups"].Items())
-            .Select(group => group.DeepClone()).ToArray();
-        var rules = groups.SelectMany(group => group["rules"].Items()).ToList();
-        foreach (var rule in rules)
+        var placeholders = new SortedSet<string>(StringComparer.Ordinal);
+        JsonNode[] groups =
+        [
+            .. AlertCatalog.Files.SelectMany(file => file.Groups).Select(group => new JsonObject
+            {
+                ["name"] = group.Name,
+                ["rules"] = new JsonArray([.. group.Rules.Select(rule => Describe(rule, Format))]),
+            }),
+        ];
+        return new JsonObject
         {
-            rule["expr"] = SelectorRewriter.RewriteExpression(Expand($"{rule["expr"]}", alert: null), Placeholders);
-        }
+            ["placeholders"] = new JsonArray([.. placeholders.Select(placeholder => (JsonNode)placeholder)]),
+            ["groups"] = new JsonArray(groups),
+        };
 
-        foreach (var (rule, alert) in rules.Where(rule => rule["alert"] is not null).Zip(AlertCatalog.All))
+        string Format(RuleText text) => text.Render(part =>
         {
-            PrepareAlert(rule, alert);
-        }
-
-        return new JsonObject { ["groups"] = new JsonArray(groups) };
+            var placeholder = $"{JsonNamingPolicy.SnakeCaseLower.ConvertName(part.Kind.ToString())}:{part.Argument}";
+            placeholders.Add(placeholder);
+            return $"${{{placeholder}}}";
+        });
     }
 
-    /// <summary>Replaces the rule's duration and severity with the keys of their settings, and expands its texts.</summary>
-    private static void PrepareAlert(JsonNode rule, Alert alert)
+    private static JsonObject Describe(Rule rule, Func<RuleText, string> format)
     {
-        var (labels, annotations) = (rule["labels"]!, rule["annotations"]!);
-        rule["enabled"] = alert.EnabledSetting.Key;
-        rule["dashboard"] = $"{annotations["dashboard_url"]}";
-        labels["severity"] = alert.SeveritySetting.Key;
-        if (alert.ForSetting is { } duration)
+        if (rule is not Alert alert)
         {
-            rule["for"] = duration.Key;
+            return new JsonObject { ["record"] = rule.Name, ["expr"] = format(rule.Expression) };
         }
 
-        if (alert.HasNodeLabel)
+        var labels = new JsonObject { ["severity"] = alert.SeveritySetting.Key };
+        if (alert.NodeLabel is not null)
         {
-            labels["node"] = Expand($"{labels["node"]}", alert);
+            labels["node"] = format(alert.NodeLabel);
         }
 
-        annotations["description"] = ExpandAnnotation($"{annotations["description"]}");
-        annotations["runbook_url"] = ExpandAnnotation("${default_runbook_url}");
-        annotations["dashboard_url"] = ExpandAnnotation("${exporter_url}{{ else }}" + rule["dashboard"] + "{{ end }}");
+        var description = new JsonObject
+        {
+            ["alert"] = alert.Name,
+            ["enabled"] = alert.EnabledSetting.Key,
+            ["expr"] = format(alert.Expression),
+            ["labels"] = labels,
+            ["annotations"] = new JsonObject
+            {
+                ["summary"] = alert.Summary,
+                ["description"] = format(alert.Description),
+                ["runbook_url"] = format(alert.DefaultRunbookUrl),
+                ["dashboard_url"] = format(alert.DefaultDashboardUrl),
+            },
+            ["dashboard"] = alert.DashboardPath,
+        };
+        if (alert.ForSetting is not null)
+        {
+            description["for"] = alert.ForSetting.Key;
+        }
 
-        string ExpandAnnotation(string text) =>
-            Regex.Replace(SelectorRewriter.RewriteAnnotation(Expand(text, alert), Placeholders), "[ \n]+", " ").Trim();
+        return description;
     }
-
-    private static string Expand(string text, Alert? alert) => Regex.Replace(text, @"\$\{(\w+)\}", match => match.Groups[1].Value switch
-    {
-        "name" => alert!.Name,
-        "do_now" => RunbookSteps.ForAlert(alert!.Name).GetDescriptionTemplate(alert),
-        var name => Phrases.TryGetValue(name, out var phrase) ? Expand(phrase, alert) : match.Value,
-    });
 }

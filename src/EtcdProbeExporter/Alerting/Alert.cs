@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Alerting;
@@ -7,34 +6,42 @@ namespace EtcdProbeExporter.Alerting;
 /// An alerting rule from the templates. It also determines the severity of the corresponding findings on the status page and in
 /// <c>check</c>. Its runbook is the file with the same name in <c>rules/runbooks</c>.
 /// </summary>
-/// <param name="template">The text of the rule in its template file, including the comment that precedes it.</param>
-internal sealed partial class Alert(string template)
+internal sealed class Alert : Rule
 {
-    public string Template => template;
-
-    public string Name { get; } = NameLineRegex().Match(template).Groups[1].Value;
-
     /// <summary>
     /// Distinguishes rules that share an alert name, and prefixes their setting names (<c>page</c> in <c>page_for</c>). It is empty if the
     /// template specifies no role.
     /// </summary>
-    public string Role { get; } = NameLineRegex().Match(template).Groups[2].Value;
+    public required string Role { get; init; }
 
-    public Severity Severity { get; } = EnumLabels.Find<Severity>(FindValue("severity", template))
-        ?? throw new FormatException($"rule template has no valid severity: {template}");
+    /// <summary>The <c>for</c> duration in the template, or null if the alert fires immediately.</summary>
+    public required string? DefaultFor { get; init; }
+
+    public required Severity Severity { get; init; }
+
+    /// <summary>The <c>node</c> label of a rule that uses the series of a scrape target, or null if the rule does not set it.</summary>
+    public required RuleText? NodeLabel { get; init; }
 
     /// <summary>The summary annotation. It is the same for all clusters, so that a paging system can group by it.</summary>
-    public string Summary { get; } = FindValue("summary", template)!;
+    public required string Summary { get; init; }
 
-    /// <summary>
-    /// Whether the rule sets a <c>node</c> label. Such a rule uses the series of a scrape target, so the node is the target's <c>node</c>
-    /// label or, if there is none, the host in its <c>instance</c> label.
-    /// </summary>
-    public bool HasNodeLabel { get; } = FindValue("node", template) is not null;
+    public required RuleText Description { get; init; }
+
+    /// <summary>Whether the description contains the alert's default first step, which then applies to every cause.</summary>
+    public required bool DescribesDefaultStep { get; init; }
+
+    /// <summary>The path of the alert's dashboard, relative to the <c>dashboard_url</c> setting.</summary>
+    public required string DashboardPath { get; init; }
+
+    /// <summary>The link that is used if the <c>runbook_url</c> setting is empty.</summary>
+    public required RuleText DefaultRunbookUrl { get; init; }
+
+    /// <summary>The link that is used if the <c>dashboard_url</c> setting is empty.</summary>
+    public required RuleText DefaultDashboardUrl { get; init; }
 
     /// <summary>The setting for the rule's <c>for</c> duration, or null if the alert fires immediately.</summary>
-    public RuleSetting? ForSetting => FindValue("for", template) is not { } duration ? null
-        : CreateSetting("for", "duration", duration, "How long the condition must hold before the alert fires.") with
+    public RuleSetting? ForSetting => DefaultFor is null ? null
+        : CreateSetting("for", "duration", DefaultFor, "How long the condition must hold before the alert fires.") with
         {
             Limits = "at most 1d",
         };
@@ -47,19 +54,16 @@ internal sealed partial class Alert(string template)
         Severity.Label(),
         "Alert severity: critical (page), warning (ticket), info (not routed) or none (dead man's switch).");
 
-    /// <summary>The threshold settings of this alert name that this rule's template uses.</summary>
+    /// <summary>The threshold settings of this alert name that this rule uses.</summary>
     public IEnumerable<RuleSetting> Thresholds => RuleSettings.All.Where(setting =>
-        setting.Key.StartsWith(Name + ".", StringComparison.Ordinal) && template.Contains($"${{{setting.Key}}}", StringComparison.Ordinal));
+        setting.Key.StartsWith(Name + ".", StringComparison.Ordinal)
+        && Expression.Parts.Concat(Description.Parts).Any(part => part.Argument == setting.Key));
 
     public IEnumerable<RuleSetting> Settings =>
         [.. Thresholds, .. ForSetting is null ? Array.Empty<RuleSetting>() : [ForSetting], EnabledSetting, SeveritySetting];
 
+    public static string GetSettingKey(string name, string role, string suffix) => $"{name}.{(role.Length > 0 ? role + "_" : "")}{suffix}";
+
     private RuleSetting CreateSetting(string suffix, string kind, string defaultValue, string help) =>
-        new($"{Name}.{(Role.Length > 0 ? Role + "_" : "")}{suffix}", kind, defaultValue, help);
-
-    private static string? FindValue(string key, string template) =>
-        Regex.Match(template, $"^ +{key}: (.+)$", RegexOptions.Multiline) is { Success: true } line ? line.Groups[1].Value : null;
-
-    [GeneratedRegex(@"^ +- alert: (\w+)(?: # (\w+))?$", RegexOptions.Multiline)]
-    private static partial Regex NameLineRegex();
+        new(GetSettingKey(Name, Role, suffix), kind, defaultValue, help);
 }

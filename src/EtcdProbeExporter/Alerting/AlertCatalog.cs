@@ -1,30 +1,24 @@
-using System.Text.RegularExpressions;
-
 namespace EtcdProbeExporter.Alerting;
 
 /// <summary>
 /// The catalog of all alerts. It is parsed from the embedded rule templates, which are the only definition of the alerts.
 /// </summary>
-internal static partial class AlertCatalog
+internal static class AlertCatalog
 {
-    /// <summary>The rule templates, each with the name of the file that is generated from it in the <c>rules</c> directory.</summary>
-    public static IReadOnlyList<(string Name, string Template)> Files { get; } =
+    public static IReadOnlyList<RuleFile> Files { get; } =
     [
         .. new[] { "etcd-probe-exporter.rules.yml", "etcd-probe.rules.yml", "etcd-server.rules.yml" }
-            .Select(name => (name, ShippedFiles.ReadTemplate(name))),
+            .Select(name => new RuleFileParser(name, ShippedFiles.ReadTemplate(name)).Parse()),
     ];
 
     public static IReadOnlyList<Alert> All { get; } =
-    [
-        .. Files.SelectMany(file => RuleRegex().Matches(file.Template)).Select(rule => rule.Value)
-            .Where(rule => rule.Contains("- alert: ", StringComparison.Ordinal)).Select(rule => new Alert(rule)),
-    ];
+        [.. Files.SelectMany(file => file.Groups).SelectMany(group => group.Rules).OfType<Alert>()];
 
     /// <summary>The general and per-alert settings that <c>--set</c> accepts.</summary>
     public static IReadOnlyList<RuleSetting> Settings { get; } =
         [.. RuleSettings.General, .. All.SelectMany(alert => alert.Settings).Distinct()];
 
-    // Findings refer to these alerts.
+    // Only the alerts that findings refer to need a field.
     public static readonly Alert ClusterWritesFailing = Get("EtcdClusterWritesFailing");
     public static readonly Alert ClusterReadsFailing = Get("EtcdClusterReadsFailing");
     public static readonly Alert QuorumLost = Get("EtcdQuorumLost");
@@ -73,10 +67,6 @@ internal static partial class AlertCatalog
 
     /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
-
-    /// <summary>Matches an alerting or recording rule, including the comment that precedes it.</summary>
-    [GeneratedRegex(@"^(?: {6}#.*\n)* {6}- (?:alert|record): .*\n(?: {8}.*\n)*", RegexOptions.Multiline)]
-    public static partial Regex RuleRegex();
 }
 
 /// <summary>The severity of an alert and of the corresponding findings. The values are ordered from most to least severe.</summary>

@@ -1,28 +1,24 @@
+using System.Diagnostics;
+using System.Text;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
 
-/// <summary>Generates the YAML rule files for Prometheus and vmalert from the templates and the values of a deployment.</summary>
+/// <summary>Generates the YAML rule files for Prometheus and vmalert from the parsed templates and a deployment's values.</summary>
 internal static partial class RuleGenerator
 {
     private const int WrapWidth = 118;
 
-    /// <summary>Text fragments that several rules share, by placeholder name.</summary>
-    private static readonly Dictionary<string, string> Phrases =
-        ShippedFiles.ReadYamlTemplate("phrases.yml").ToDictionary(phrase => phrase.Key, phrase => phrase.Value.ToString());
+    private const string ExpressionIndent = "          ";
 
-    /// <summary>A Prometheus template for the target's <c>node</c> label, which falls back to the host in <c>instance</c>.</summary>
-    public static string TargetNodeTemplate => Phrases["node"];
+    private const string AnnotationIndent = "            ";
 
-    /// <summary>Generates one rule file from its template.</summary>
-    public static string GenerateFile(string template, RuleValues values) =>
-        TemplateOnlyTextRegex().Replace(AlertCatalog.RuleRegex().Replace(template, rule => GenerateRule(rule.Value, values)), "");
+    public static string GenerateFile(RuleFile file, RuleValues values) => $"{file.Comment}groups:\n{FormatGroups(file.Groups, values)}";
 
     /// <summary>Generates the rule groups of all files, without the enclosing <c>groups:</c> key.</summary>
-    public static string GenerateGroups(RuleValues values) =>
-        string.Concat(AlertCatalog.Files.Select(file => GenerateFile(file.Template, values).Split("\ngroups:\n")[1]));
+    public static string GenerateGroups(RuleValues values) => FormatGroups(AlertCatalog.Files.SelectMany(file => file.Groups), values);
 
     /// <summary>Generates a Prometheus Operator <c>PrometheusRule</c> manifest that contains all groups.</summary>
     public static string GenerateManifest(RuleValues values) =>
@@ -39,77 +35,78 @@ internal static partial class RuleGenerator
         """ + GenerateGroups(values).TrimEnd('\n').Replace("\n", "\n  ", StringComparison.Ordinal).Insert(0, "  ") + "\n";
 
     private static string FormatObjectLabels(RuleValues values) => string.Concat(
-        SelectorRewriter.SplitList(values.GetText("object_labels"))
+        RuleValues.SplitList(values.GetText("object_labels"))
             .Select(label => $", {label.Replace("=", ": ", StringComparison.Ordinal)}"));
 
-    private static string GenerateRule(string rule, RuleValues values)
+    // The YAML is written directly, because an emitter would not keep the comments and the line breaks that make the files readable.
+    private static string FormatGroups(IEnumerable<RuleGroup> groups, RuleValues values) => string.Concat(groups.Select(group =>
+        $"{group.Comment}  - name: {group.Name}\n    rules:\n" + string.Concat(group.Rules.Select(rule => rule switch
+        {
+            Alert alert => bool.Parse(values.GetText(alert.EnabledSetting)) ? FormatAlert(alert, values) : "",
+            _ => FormatHead("record", rule, values, forDuration: "0s"),
+        }))));
+
+    private static string FormatHead(string type, Rule rule, RuleValues values, string forDuration)
     {
-        var alert = AlertCatalog.All.FirstOrDefault(alert => alert.Template == rule);
-        if (alert is not null && !bool.Parse(values.GetText(alert.EnabledSetting)))
-        {
-            return "";
-        }
-
-        return EntryRegex().Replace(rule, entry =>
-        {
-            var (indent, key, value) = (entry.Groups[1].Value, entry.Groups[2].Value, entry.Groups[3].Value);
-            var rendered = key switch
-            {
-                "expr" => SelectorRewriter.RewriteExpression(
-                    RangeRegex().Replace(ExpandPlaceholders(value, values.FormatNumber), range => values.ClampRange(range.Value)), values),
-                "for" => $" {values.GetForDuration(alert!)}\n",
-                "severity" => $" {values.GetText($"severity.{values.GetText(alert!.SeveritySetting).ToLowerInvariant()}")}\n"
-                    + string.Concat(values.Labels.Select(label => $"{indent}{label.Name}: {QuotedText.QuoteIfNeeded(label.Value)}\n")),
-                "description" => $" >-\n{FormatFoldedScalar(ExpandDescription(value.TrimStart(' ', '>', '-')), indent + "  ")}",
-                "runbook_url" => FormatLink(values.GetText("runbook_url") is { Length: > 0 } runbookUrl
-                    ? runbookUrl.Replace("{name}", alert!.Name, StringComparison.Ordinal) : "${default_runbook_url}"),
-                "dashboard_url" => FormatLink(values.GetText("dashboard_url") is { Length: > 0 } grafanaUrl
-                    ? grafanaUrl.TrimEnd('/') + value.Trim() : $"${{exporter_url}}{{{{ else }}}}{value.Trim()}{{{{ end }}}}"),
-                _ => ExpandPlaceholders(value, values.FormatNumber),
-            };
-            return key == "keep_firing_for" && rendered == " 0s\n" ? "" : $"{indent}{key}:{rendered}";
-
-            string FormatLink(string text) => text.StartsWith('$')
-                ? " >-\n" + FormatFoldedScalar(
-                    SelectorRewriter.RewriteAnnotation(ExpandPlaceholders(text, values.FormatForDescription), values), indent + "  ")
-                : $" {text}\n";
-        });
-
-        string ExpandDescription(string text) =>
-            SelectorRewriter.RewriteAnnotation(ExpandPlaceholders(text, values.FormatForDescription), values);
-
-        string ExpandPlaceholders(string text, Func<RuleSetting, string> format) =>
-            PlaceholderRegex().Replace(text, match => match.Groups[1].Value switch
-        {
-            "for" => RuleValues.FormatForDescription(values.GetForDuration(alert!)),
-            "before_for" => values.GetForDuration(alert!) is var duration and not "0s" ? $"offset {duration}" : "",
-            "name" => alert!.Name,
-            "do_now" => RunbookSteps.ForAlert(alert!.Name).GetDescriptionTemplate(alert),
-            "keep_firing_for" => values.Format(RuleSettings.Get("keep_firing_for")),
-            ['r', 'a', 'n', 'g', 'e', '_', .. var range] => RuleValues.FormatForDescription(values.ClampRange(range)),
-            var name => Phrases.TryGetValue(name, out var phrase) ? ExpandPlaceholders(phrase, format) : format(RuleSettings.Get(name)),
-        });
+        var expression = Render(rule.Expression, values, forDuration).Replace("\n", "\n" + ExpressionIndent, StringComparison.Ordinal);
+        return $"{rule.Comment}      - {type}: {rule.Name}\n        expr: |-\n{ExpressionIndent}{expression}\n";
     }
 
-    /// <summary>Wraps text as the body of a YAML folded scalar. A YAML parser turns the line breaks back into spaces.</summary>
-    private static string FormatFoldedScalar(string text, string indent) => indent + TextWrapper.Wrap(
-        WordRegex().Matches(WhitespaceRegex().Replace(text, " ")).Select(m => m.Value), indent.Length, indent, indent.Length + WrapWidth);
+    private static string FormatAlert(Alert alert, RuleValues values)
+    {
+        var forDuration = values.GetForDuration(alert);
+        var keepFiringFor = values.Format(RuleSettings.Get("keep_firing_for"));
+        var severity = values.GetText($"severity.{values.GetText(alert.SeveritySetting).ToLowerInvariant()}");
+        var runbookUrl = values.GetText("runbook_url") is { Length: > 0 } url
+            ? url.Replace("{name}", alert.Name, StringComparison.Ordinal) + "\n" : Fold(alert.DefaultRunbookUrl);
+        var dashboardUrl = values.GetText("dashboard_url") is { Length: > 0 } grafanaUrl
+            ? grafanaUrl.TrimEnd('/') + alert.DashboardPath + "\n" : Fold(alert.DefaultDashboardUrl);
+        return new StringBuilder(FormatHead("alert", alert, values, forDuration))
+            .Append(alert.ForSetting is null ? "" : $"        for: {forDuration}\n")
+            .Append(keepFiringFor == "0s" ? "" : $"        keep_firing_for: {keepFiringFor}\n")
+            .Append("        labels:\n")
+            .Append($"          severity: {severity}\n")
+            .AppendJoin("", values.Labels.Select(label => $"          {label.Name}: {QuotedText.QuoteIfNeeded(label.Value)}\n"))
+            .Append(alert.NodeLabel is null ? "" : $"          node: '{Render(alert.NodeLabel, values, forDuration)}'\n")
+            .Append("        annotations:\n")
+            .Append($"          summary: {alert.Summary}\n")
+            .Append($"          description: {Fold(alert.Description)}")
+            .Append($"          runbook_url: {runbookUrl}")
+            .Append($"          dashboard_url: {dashboardUrl}")
+            .ToString();
 
-    /// <summary>Matches the text that is removed from generated files: alert roles and comments that start with <c>##</c>.</summary>
-    [GeneratedRegex(@"(?<=- alert: \w+) # \w+|^ *##.*\n", RegexOptions.Multiline)]
-    private static partial Regex TemplateOnlyTextRegex();
+        string Fold(RuleText text) => FormatFoldedScalar(Render(text, values, forDuration));
+    }
 
-    /// <summary>Matches a key and its value, including any more deeply indented lines that follow.</summary>
-    [GeneratedRegex(
-        @"^( +)(expr|for|keep_firing_for|severity|node|description|runbook_url|dashboard_url):(.*\n(?:\1 +.*\n)*)", RegexOptions.Multiline)]
-    private static partial Regex EntryRegex();
+    private static string Render(RuleText text, RuleValues values, string forDuration) => text.Render(part => part.Kind switch
+    {
+        RuleTextPartKind.Number => values.FormatNumber(RuleSettings.Get(part.Argument)),
+        RuleTextPartKind.Percentage or RuleTextPartKind.DurationInWords => values.FormatForDescription(RuleSettings.Get(part.Argument)),
+        RuleTextPartKind.Range => values.ClampRange(part.Argument),
+        RuleTextPartKind.RangeInWords => RuleValues.FormatForDescription(values.ClampRange(part.Argument)),
+        RuleTextPartKind.ForInWords => RuleValues.FormatForDescription(forDuration),
+        RuleTextPartKind.ForOffset => forDuration == "0s" ? "" : $"offset {forDuration}",
+        RuleTextPartKind.Labels => values.FormatLabels(part.Argument, RuleValues.ClusterLabelsKey),
+        RuleTextPartKind.Selector => FormatMatchers("{", values.GetText(part.Argument), "}"),
+        RuleTextPartKind.LeadingMatchers => FormatMatchers("", values.GetText(part.Argument), ","),
+        RuleTextPartKind.EscapedSelector => FormatMatchers("{", Escape(values.GetText(part.Argument)), "}"),
+        RuleTextPartKind.EscapedLeadingMatchers => FormatMatchers("", Escape(values.GetText(part.Argument)), ","),
+        _ => throw new UnreachableException($"{part.Kind} is not a placeholder"),
+    });
 
-    [GeneratedRegex(@"\$\{([\w.]+)\}")]
-    private static partial Regex PlaceholderRegex();
+    private static string FormatMatchers(string before, string matchers, string after) =>
+        matchers.Trim().TrimEnd(',') is { Length: > 0 } trimmed ? before + trimmed + after : "";
 
-    /// <summary>Matches the duration of a range selector. Subquery ranges are already long enough for any scrape interval.</summary>
-    [GeneratedRegex(@"(?<=\[)[0-9]+[smhd](?=\])")]
-    private static partial Regex RangeRegex();
+    private static string Escape(string text) =>
+        text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
+
+    /// <summary>Wraps an annotation as a YAML folded scalar. A YAML parser turns the line breaks back into spaces.</summary>
+    private static string FormatFoldedScalar(string text)
+    {
+        var words = WordRegex().Matches(WhitespaceRegex().Replace(text, " ")).Select(word => word.Value);
+        return ">-\n" + AnnotationIndent
+            + TextWrapper.Wrap(words, AnnotationIndent.Length, AnnotationIndent, AnnotationIndent.Length + WrapWidth);
+    }
 
     /// <summary>Matches a word. Short template actions count as part of the word, so that they are not split across lines.</summary>
     [GeneratedRegex(@"(?:\{\{ [^{}]{1,50} \}\}|\S)+")]

@@ -17,7 +17,7 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
     public static readonly IReadOnlyList<double> BucketBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 2.5];
 
     /// <summary>The labels that the rules use to distinguish members, endpoints and alerts.</summary>
-    private static readonly string[] ReservedLabels =
+    public static readonly IReadOnlyList<string> ReservedLabels =
     [
         "job", "instance", "etcd_endpoint", "etcd_member", "node", "alarm_member_id", "member_id", "member_name", "state", "operation",
         "reason", "side", "kind", "where", "le", "To", "severity", "alertname", "version", "cause", "source",
@@ -43,8 +43,8 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
             : "expected PromQL label matchers, such as job=\"etcd\",env!=\"test\""),
         ["cluster_labels"] = FromValidator(
             text => !LabelNamesRegex().IsMatch(text) ? "expected a comma-separated list of label names"
-                : !SelectorRewriter.SplitList(text).Contains("etcd_cluster") ? "must include etcd_cluster"
-                : SelectorRewriter.SplitList(text).Intersect(ReservedLabels).FirstOrDefault() is { } reserved
+                : !RuleValues.SplitList(text).Contains("etcd_cluster") ? "must include etcd_cluster"
+                : RuleValues.SplitList(text).Intersect(ReservedLabels).FirstOrDefault() is { } reserved
                     ? $"{reserved} is reserved by the rules and cannot identify a cluster"
                 : null,
             "no reserved labels, such as instance or node"),

@@ -10,6 +10,8 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
     /// <summary>The prefix of the keys that define custom labels.</summary>
     public const string LabelPrefix = "labels.";
 
+    public const string ClusterLabelsKey = "cluster_labels";
+
     /// <summary>The default values. The rules in the repository, the status page and <c>check</c> use them.</summary>
     public static RuleValues Default { get; } = new(new Dictionary<string, string>());
 
@@ -36,6 +38,16 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
 
     /// <summary>Formats a value as a PromQL number.</summary>
     public string FormatNumber(RuleSetting setting) => GetNumber(setting).ToString("0.#########");
+
+    /// <summary>
+    /// Formats a comma-separated label list, with one name replaced by all the labels that identify a cluster. PromQL and Alertmanager
+    /// allow a label only once in a list.
+    /// </summary>
+    public string FormatLabels(string list, string clusterLabelsName) => string.Join(
+        ", ", SplitList(list).SelectMany(name => name == clusterLabelsName ? SplitList(GetText(ClusterLabelsKey)) : [name]).Distinct());
+
+    public static IReadOnlyList<string> SplitList(string names) =>
+        names.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>
     /// Extends a range for <c>rate()</c> and similar functions to at least four scrape intervals, as the etcd mixin does. The range then

@@ -32,7 +32,7 @@ internal sealed partial class RunbookSteps
     {
         ["endpoint"] = "{{ $labels.instance }}",
         ["member"] = "{{ or $labels.etcd_member $labels.instance }}",
-        ["node"] = RuleGenerator.TargetNodeTemplate,
+        ["node"] = "${node}",
         ["cluster"] = "{{ or $labels.etcd_cluster $labels.job }}",
     };
 
@@ -55,9 +55,10 @@ internal sealed partial class RunbookSteps
     public static string FillPlaceholders(string text, Func<string, string> getValue) =>
         PlaceholderRegex().Replace(text, match => getValue(match.Groups[1].Value));
 
-    /// <summary>Returns the default step as a Prometheus template, for the end of an alert description.</summary>
-    public string GetDescriptionTemplate(Alert alert) =>
-        FillPlaceholders(Steps[^1].Text, name => (alert.HasNodeLabel ? TargetLabelTemplates : ProbeLabelTemplates)[name]);
+    /// <summary>Returns the default step as a template for the end of an alert description, or null if there is no step.</summary>
+    /// <param name="hasNodeLabel">Whether the rule sets a <c>node</c> label, as the rules on etcd's own metrics do.</param>
+    public string? GetDescriptionTemplate(bool hasNodeLabel) => Steps is [.., var last]
+        ? FillPlaceholders(last.Text, name => (hasNodeLabel ? TargetLabelTemplates : ProbeLabelTemplates)[name]) : null;
 
     private static RunbookSteps FromYaml(YamlMappingNode steps) =>
         new([.. steps.Select(step => new RunbookStep(step.Key.ToString().Split(", "), step.Value.ToString()))]);

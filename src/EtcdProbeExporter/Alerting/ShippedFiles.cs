@@ -18,13 +18,13 @@ internal static partial class ShippedFiles
     /// <summary>Generates all files. Paths are relative to the output directory and use <c>/</c> as the separator.</summary>
     public static IReadOnlyList<(string Path, string Content)> Generate(RuleValues values) =>
     [
-        .. AlertCatalog.Files.Select(file => (file.Name, RuleGenerator.GenerateFile(file.Template, values))),
+        .. AlertCatalog.Files.Select(file => (file.Name, RuleGenerator.GenerateFile(file, values))),
         ("prometheusrule.yaml", RuleGenerator.GenerateManifest(values)),
         .. GetResourceNames().Select(name => (name[ResourcePrefix.Length..], RenderResource(name, values))),
     ];
 
     private static string RenderResource(string name, RuleValues values) =>
-        name == ResourcePrefix + "alertmanager.yml" ? SelectorRewriter.RewriteAlertmanagerConfig(ReadResource(name), values)
+        name == ResourcePrefix + "alertmanager.yml" ? AlertmanagerExample.Rewrite(ReadResource(name), values)
         : name.EndsWith(".json", StringComparison.Ordinal) ? RewriteRunbookLinks(ReadResource(name), values)
         : ReadResource(name);
 

@@ -43,7 +43,7 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
         }
 
         var steps = RunbookSteps.ForAlert(Name);
-        var appliesToEveryCause = steps.Steps.Count == 1 || Alert.Template.Contains("${do_now}", StringComparison.Ordinal);
+        var appliesToEveryCause = steps.Steps.Count == 1 || Alert.DescribesDefaultStep;
         return values.Context.DoNow ?? (appliesToEveryCause ? values.ExpandText(steps.GetText([])) : UnknownCauseStep);
     }
 

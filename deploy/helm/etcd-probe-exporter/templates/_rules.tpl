@@ -173,91 +173,68 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
 {{- end }}
 {{- end }}
 
-{{- /* Takes the texts of the settings, an expression or annotation, and whether its queries are inside template strings. */}}
-{{- define "exporter.addMatchers" -}}
-{{- $texts := index . 0 }}
-{{- $text := index . 1 }}
-{{- $escape := index . 2 }}
-{{- range $key := list "probe_selector" "etcd_selector" }}
-  {{- $placeholder := printf "${%s}" $key }}
-  {{- with get $texts $key | trim | trimSuffix "," }}
-    {{- $text = replace $placeholder (ternary (replace `\` `\\` . | replace `"` `\"`) . $escape) $text }}
-  {{- else }}
-    {{- $text = replace (printf "{%s}" $placeholder) "" $text | replace (print $placeholder ",") "" }}
-  {{- end }}
-{{- end }}
-{{- $text }}
+{{- /* Returns a "for" duration in seconds. Unless it is zero, it spans more than one scrape. Takes the numbers of the settings and a key. */}}
+{{- define "exporter.forSeconds" -}}
+{{- $seconds := get (first .) (last .) | float64 }}
+{{- if gt $seconds 0.0 }}{{ maxf $seconds (divf (mulf (first .).scrape_interval 4) 3) }}{{ else }}0{{ end }}
 {{- end }}
 
-{{- /* Returns the rule groups as YAML. */}}
+{{- /* Returns the value of ${KIND:ARGUMENT}. Takes the settings, the kind and the argument. The exporter's RuleTextPartKind lists the kinds. */}}
+{{- define "exporter.rulePlaceholder" -}}
+{{- $texts := (index . 0).texts }}
+{{- $numbers := (index . 0).numbers }}
+{{- $kind := index . 1 }}
+{{- $argument := index . 2 }}
+{{- if eq $kind "number" }}
+  {{- get $numbers $argument }}
+{{- else if eq $kind "percentage" }}
+  {{- include "exporter.text" (round (mulf (get $numbers $argument) 100) 3) }}%
+{{- else if eq $kind "duration_in_words" }}
+  {{- include "exporter.durationInWords" (get $numbers $argument) }}
+{{- else if eq $kind "range" "range_in_words" }}
+  {{- $seconds := include "exporter.parse" (list "duration" $argument) | float64 }}
+  {{- $extended := maxf $seconds (mulf $numbers.scrape_interval 4) }}
+  {{- if eq $kind "range_in_words" }}{{ include "exporter.durationInWords" $extended }}
+  {{- else }}{{ ternary $argument (include "exporter.duration" $extended) (eq $seconds $extended) }}{{ end }}
+{{- else if eq $kind "for_in_words" }}
+  {{- include "exporter.forSeconds" (list $numbers $argument) | include "exporter.durationInWords" }}
+{{- else if eq $kind "for_offset" }}
+  {{- with include "exporter.forSeconds" (list $numbers $argument) | float64 }}offset {{ include "exporter.duration" . }}{{ end }}
+{{- else if eq $kind "labels" }}
+  {{- replace "cluster_labels" (nospace $texts.cluster_labels) $argument | splitList "," | uniq | join ", " }}
+{{- else if eq $kind "selector" "leading_matchers" "escaped_selector" "escaped_leading_matchers" }}
+  {{- with get $texts $argument | trim | trimSuffix "," }}
+    {{- $matchers := ternary (replace `\` `\\` . | replace `"` `\"`) . (hasPrefix "escaped_" $kind) }}
+    {{- printf (ternary "{%s}" "%s," (hasSuffix "selector" $kind)) $matchers }}
+  {{- end }}
+{{- else }}
+  {{- fail (printf "files/rules.json has a placeholder of the unknown kind %s" $kind) }}
+{{- end }}
+{{- end }}
+
+{{- /* Returns the rule groups as YAML. In files/rules.json, "enabled", "for" and "severity" are the keys of settings. */}}
 {{- define "exporter.ruleGroups" -}}
 {{- $settings := include "exporter.ruleSettings" . | fromJson }}
 {{- $texts := $settings.texts }}
-{{- $numbers := $settings.numbers }}
-{{- $catalog := (.Files.Get "files/settings.json" | fromJson).rules }}
-{{- $clusterLabels := nospace $texts.cluster_labels | replace "," ", " }}
-{{- /* A range covers at least four scrapes, and a nonzero "for" duration spans more than one. */}}
-{{- $minRange := mulf $numbers.scrape_interval 4 }}
-{{- $minFor := divf $minRange 3 }}
-{{- $groups := (.Files.Get "files/rules.json" | fromJson).groups }}
+{{- $json := .Files.Get "files/rules.json" }}
+{{- range ($json | fromJson).placeholders }}
+  {{- $value := include "exporter.rulePlaceholder" (prepend (splitList ":" .) $settings) }}
+  {{- $json = replace (printf "${%s}" .) (toJson $value | trimPrefix `"` | trimSuffix `"`) $json }}
+{{- end }}
+{{- $keepFiringFor := include "exporter.duration" $settings.numbers.keep_firing_for }}
+{{- $groups := ($json | fromJson).groups }}
 {{- range $group := $groups }}
   {{- $rules := list }}
   {{- range $rule := $group.rules }}
-    {{- if or (not $rule.alert) (eq (lower (get $texts (toString $rule.enabled))) "true") }}
-      {{- $expr := $rule.expr }}
-      {{- range regexFindAll `\$\{[\w.]+\}` $expr -1 }}
-        {{- $key := trimAll "${}" . }}
-        {{- if hasKey $numbers $key }}{{ $expr = replace . (get $numbers $key) $expr }}{{ end }}
-      {{- end }}
-      {{- range regexFindAll `\[[0-9]+[smhd]\]` $expr -1 | uniq }}
-        {{- if lt (include "exporter.parse" (list "duration" (trimAll "[]" .)) | float64) $minRange }}
-          {{- $expr = replace . (printf "[%s]" (include "exporter.duration" $minRange)) $expr }}
-        {{- end }}
-      {{- end }}
-      {{- range regexFindAll `\([^()]*\$\{cluster_labels\}[^()]*\)` $expr -1 | uniq }}
-        {{- $expr = replace . (trimAll "()" . | replace "${cluster_labels}" $clusterLabels | splitList ", " | uniq | join ", " | printf "(%s)") $expr }}
-      {{- end }}
-      {{- $_ := set $rule "expr" (include "exporter.addMatchers" (list $texts $expr false)) }}
-
-      {{- if $rule.alert }}
-        {{- $for := 0.0 }}
-        {{- with $rule.for }}
-          {{- $for = get $numbers . | float64 }}
-          {{- if gt $for 0.0 }}{{ $for = maxf $for $minFor }}{{ end }}
-          {{- $_ := set $rule "for" (include "exporter.duration" $for) }}
-        {{- end }}
-        {{- $_ := set $rule "expr" (replace "${before_for}" (ternary (print "offset " $rule.for) "" (gt $for 0.0)) $rule.expr) }}
-        {{- if $rule.keep_firing_for }}
-          {{- $_ := set $rule "keep_firing_for" (include "exporter.duration" $numbers.keep_firing_for) }}
-          {{- if eq $rule.keep_firing_for "0s" }}{{ $_ := unset $rule "keep_firing_for" }}{{ end }}
-        {{- end }}
-        {{- $_ := set $rule.labels "severity" (get $texts (print "severity." (lower (get $texts $rule.labels.severity)))) }}
-        {{- $_ := merge $rule.labels $settings.labels }}
-
-        {{- range $name, $text := $rule.annotations }}
-          {{- range regexFindAll `\$\{[\w.]+\}` $text -1 }}
-            {{- $key := trimAll "${}" . }}
-            {{- if eq $key "for" }}
-              {{- $text = replace . (include "exporter.durationInWords" $for) $text }}
-            {{- else if hasPrefix "range_" $key }}
-              {{- $range := include "exporter.parse" (list "duration" (trimPrefix "range_" $key)) }}
-              {{- $text = replace . (include "exporter.durationInWords" (maxf $range $minRange)) $text }}
-            {{- else if hasKey $numbers $key }}
-              {{- $value := get $numbers $key }}
-              {{- $kind := (get $catalog $key).kind }}
-              {{- if eq $kind "share" }}
-                {{- $value = print (include "exporter.text" (round (mulf $value 100) 3)) "%" }}
-              {{- else if ne $kind "number" }}
-                {{- $value = include "exporter.durationInWords" $value }}
-              {{- end }}
-              {{- $text = replace . $value $text }}
-            {{- end }}
-          {{- end }}
-          {{- $_ := set $rule.annotations $name (include "exporter.addMatchers" (list $texts $text true)) }}
-        {{- end }}
-        {{- with $texts.runbook_url }}{{ $_ := set $rule.annotations "runbook_url" (replace "{name}" $rule.alert .) }}{{ end }}
-        {{- with $texts.dashboard_url }}{{ $_ := set $rule.annotations "dashboard_url" (print (regexReplaceAll "/+$" . "") $rule.dashboard) }}{{ end }}
-      {{- end }}
+    {{- if not $rule.alert }}
+      {{- $rules = append $rules $rule }}
+    {{- else if eq (lower (get $texts $rule.enabled)) "true" }}
+      {{- with $rule.for }}{{ $_ := set $rule "for" (include "exporter.forSeconds" (list $settings.numbers .) | include "exporter.duration") }}{{ end }}
+      {{- if ne $keepFiringFor "0s" }}{{ $_ := set $rule "keep_firing_for" $keepFiringFor }}{{ end }}
+      {{- $_ := set $rule.labels "severity" (get $texts (print "severity." (lower (get $texts $rule.labels.severity)))) }}
+      {{- $_ := merge $rule.labels $settings.labels }}
+      {{- with $texts.runbook_url }}{{ $_ := set $rule.annotations "runbook_url" (replace "{name}" $rule.alert .) }}{{ end }}
+      {{- with $texts.dashboard_url }}{{ $_ := set $rule.annotations "dashboard_url" (print (regexReplaceAll "/+$" . "") $rule.dashboard) }}{{ end }}
       {{- $rules = append $rules (omit $rule "enabled" "dashboard") }}
     {{- end }}
   {{- end }}

@@ -7,24 +7,23 @@ groups:
       # must then still be probed by some exporter.
       - alert: EtcdProbeExporterDown
         expr: |-
-          max by (job, instance) (up == 0 and on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])) == 0
+          max by (job, instance) (up == 0 and on (job, instance) last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d])) == 0
             or max by (job, instance) (
-              last_over_time(etcd_probe_exporter_build_info[1h])
-                unless on (job, instance) etcd_probe_exporter_build_info
-                unless on (job) (etcd_probe_exporter_build_info unless on (job, instance) etcd_probe_exporter_build_info offset 1h)
+              last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[1h])
+                unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}}
+                unless on (job) (etcd_probe_exporter_build_info{${probe_selector}} unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}} offset 1h)
             )
             or max by (job, instance) (
-              last_over_time(etcd_probe_endpoint_member_info[1h])
-                unless on (job, instance) etcd_probe_exporter_build_info
-                unless on (etcd_cluster, member_id) etcd_probe_endpoint_member_info
-                unless on (etcd_cluster) (
-                  count by (etcd_cluster) (count by (etcd_cluster, member_id) (etcd_probe_endpoint_member_info))
-                    >= on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"})
+              last_over_time(etcd_probe_endpoint_member_info{${probe_selector}}[1h])
+                unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}}
+                unless on (${cluster_labels, member_id}) etcd_probe_endpoint_member_info{${probe_selector}}
+                unless on (${cluster_labels}) (
+                  count by (${cluster_labels}) (count by (${cluster_labels, member_id}) (etcd_probe_endpoint_member_info{${probe_selector}}))
+                    >= on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_members{${probe_selector},role="voter"})
                 )
             )
-            or absent(last_over_time(etcd_probe_exporter_build_info[7d]))
+            or absent(last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d]))
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -33,40 +32,37 @@ groups:
             {{ if $labels.instance }}Exporter {{ $labels.instance }} (job {{ $labels.job }}) has been down for ${for}{{ else }}Prometheus
             has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count. The range bridges
       # restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are expected.
       - alert: EtcdProbeShardMissing
         expr: |-
           label_replace(
-            min by (${shard_labels}) (etcd_probe_exporter_total_shards > 1)
+            min by (${shard_labels}) (etcd_probe_exporter_total_shards{${probe_selector}} > 1)
               - count by (${shard_labels}) (count_values by (${shard_labels}) ("ordinal",
-                (last_over_time(etcd_probe_exporter_shard_ordinal[2m]) and last_over_time(etcd_probe_exporter_total_shards[2m]) > 1)
-                  < on (${shard_labels}) group_left () min by (${shard_labels}) (etcd_probe_exporter_total_shards > 1)
+                (last_over_time(etcd_probe_exporter_shard_ordinal{${probe_selector}}[${range_2m}]) and last_over_time(etcd_probe_exporter_total_shards{${probe_selector}}[${range_2m}]) > 1)
+                  < on (${shard_labels}) group_left () min by (${shard_labels}) (etcd_probe_exporter_total_shards{${probe_selector}} > 1)
               )) > 0,
             ${keep_namespace}
           )
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
           summary: etcd-probe-exporter shards are missing.
           description: >-
             ${shards}: Prometheus has had no metrics from {{ $value }} shard(s) for at least ${for}, so their clusters are not monitored.
-            Do now: ${do_now}
-          runbook_url: ${runbook_url}
+            Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal{${probe_selector}} lacks, then start that shard or restore its scrape
+            target.
           dashboard_url: /d/etcd-probe-overview
       # The totals also differ during a rolling update that changes the number of shards.
       - alert: EtcdProbeShardsDisagree
         expr: |-
           label_replace(
-            count by (${shard_labels}) (count_values by (${shard_labels}) ("total", etcd_probe_exporter_total_shards > 1)) > 1,
+            count by (${shard_labels}) (count_values by (${shard_labels}) ("total", etcd_probe_exporter_total_shards{${probe_selector}} > 1)) > 1,
             ${keep_namespace}
           )
         for: 30m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -75,19 +71,17 @@ groups:
             ${shards}: the exporters have used {{ $value }} different values of --total-shards for ${for}, so clusters may be probed twice or not
             at all.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
       # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
       - alert: EtcdProbeStale
         expr: |-
           (
-            max by (${series_labels}, source) (etcd_probe_endpoint_configured)
-              or on (${series_labels}) group by (${series_labels}) (etcd_probe_attempts_total)
+            max by (${series_labels, source}) (etcd_probe_endpoint_configured{${probe_selector}})
+              or on (${series_labels}) group by (${series_labels}) (etcd_probe_attempts_total{${probe_selector}})
           )
-            unless on (${series_labels}) (etcd_probe_success and on (${series_labels}) increase(etcd_probe_attempts_total[9m]) > 0)
+            unless on (${series_labels}) (etcd_probe_success{${probe_selector}} and on (${series_labels}) increase(etcd_probe_attempts_total{${probe_selector}}[9m]) > 0)
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -96,13 +90,11 @@ groups:
             Exporter {{ $labels.instance }} has had no current probe result for endpoint {{ $labels.etcd_endpoint }} (cluster
             {{ $labels.etcd_cluster }}) for ${for}. It cannot report an outage, and its alerts may resolve although an outage continues.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       - alert: EtcdProbeInternalError
         expr: |-
-          sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total[15m])) > 0
+          sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total{${probe_selector}}[15m])) > 0
         for: 0s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -110,13 +102,11 @@ groups:
           description: >-
             Exporter {{ $labels.instance }} reported internal errors in the last 15 minutes (component: {{ $labels.where }}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       - alert: EtcdProbeConfigRefused
         expr: |-
-          max by (job, instance) (etcd_probe_exporter_config_last_reload_successful) == 0
+          max by (job, instance) (etcd_probe_exporter_config_last_reload_successful{${probe_selector}}) == 0
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -125,7 +115,6 @@ groups:
             Exporter {{ $labels.instance }} kept its previous configuration because the file is invalid, and would fail to restart with that
             file.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       ## One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
       ## so the in-flight gauge is checked too.
@@ -133,14 +122,13 @@ groups:
       # The 5m range is shorter than the "for" duration, so the alert does not fire for a disk that has recovered.
       - alert: EtcdProbeDiskSlow
         expr: |-
-          histogram_quantile(0.9, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[30m]))) > ${EtcdWalFsyncSlow.ticket}
+          histogram_quantile(0.9, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket{${probe_selector}}[30m]))) > ${EtcdWalFsyncSlow.ticket}
             and on (job, instance) (
-              histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[5m]))) >= ${disk_probe_bound}
-                or rate(etcd_probe_disk_sync_duration_seconds_sum[5m]) / rate(etcd_probe_disk_sync_duration_seconds_count[5m]) > ${EtcdWalFsyncSlow.ticket}
+              histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket{${probe_selector}}[${range_5m}]))) >= ${disk_probe_bound}
+                or rate(etcd_probe_disk_sync_duration_seconds_sum{${probe_selector}}[${range_5m}]) / rate(etcd_probe_disk_sync_duration_seconds_count{${probe_selector}}[${range_5m}]) > ${EtcdWalFsyncSlow.ticket}
             )
-            or max by (job, instance) (etcd_probe_disk_in_flight_seconds) > 5
+            or max by (job, instance) (etcd_probe_disk_in_flight_seconds{${probe_selector}}) > 5
         for: 10m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -149,23 +137,22 @@ groups:
             Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than
             ${EtcdWalFsyncSlow.ticket} in the last ${range_30m}, or a write is blocked.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       ## etcd preallocates WAL segments of 64 MB (SegmentSizeBytes in server/storage/wal/wal.go), so a small volume fails before its free
       ## fraction is low. The thresholds in bytes cover that case.
       # Requires disk.path. The value is the free fraction of the file system's space or inodes.
-      - alert: EtcdDiskSpaceLow # page
+      - alert: EtcdDiskSpaceLow
+        role: page
         expr: |-
           min by (job, instance, resource) (
             label_replace(
-              etcd_probe_disk_free_bytes / (etcd_probe_disk_size_bytes > 0) < ${EtcdDiskSpaceLow.page}
-                or (etcd_probe_disk_free_bytes < ${EtcdDiskSpaceLow.page_bytes}) / (etcd_probe_disk_size_bytes > 0),
+              etcd_probe_disk_free_bytes{${probe_selector}} / (etcd_probe_disk_size_bytes{${probe_selector}} > 0) < ${EtcdDiskSpaceLow.page}
+                or (etcd_probe_disk_free_bytes{${probe_selector}} < ${EtcdDiskSpaceLow.page_bytes}) / (etcd_probe_disk_size_bytes{${probe_selector}} > 0),
               "resource", "space", "", ""
             )
-              or label_replace(etcd_probe_disk_free_inodes / (etcd_probe_disk_inodes > 0) < ${EtcdDiskSpaceLow.page}, "resource", "inodes", "", "")
+              or label_replace(etcd_probe_disk_free_inodes{${probe_selector}} / (etcd_probe_disk_inodes{${probe_selector}} > 0) < ${EtcdDiskSpaceLow.page}, "resource", "inodes", "", "")
           )
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -174,20 +161,19 @@ groups:
             Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free. etcd
             exits when it cannot write to its data directory.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
-      - alert: EtcdDiskSpaceLow # ticket
+      - alert: EtcdDiskSpaceLow
+        role: ticket
         expr: |-
           min by (job, instance, resource) (
             label_replace(
-              etcd_probe_disk_free_bytes / (etcd_probe_disk_size_bytes > 0) < ${EtcdDiskSpaceLow.ticket}
-                or (etcd_probe_disk_free_bytes < ${EtcdDiskSpaceLow.ticket_bytes}) / (etcd_probe_disk_size_bytes > 0),
+              etcd_probe_disk_free_bytes{${probe_selector}} / (etcd_probe_disk_size_bytes{${probe_selector}} > 0) < ${EtcdDiskSpaceLow.ticket}
+                or (etcd_probe_disk_free_bytes{${probe_selector}} < ${EtcdDiskSpaceLow.ticket_bytes}) / (etcd_probe_disk_size_bytes{${probe_selector}} > 0),
               "resource", "space", "", ""
             )
-              or label_replace(etcd_probe_disk_free_inodes / (etcd_probe_disk_inodes > 0) < ${EtcdDiskSpaceLow.ticket}, "resource", "inodes", "", "")
+              or label_replace(etcd_probe_disk_free_inodes{${probe_selector}} / (etcd_probe_disk_inodes{${probe_selector}} > 0) < ${EtcdDiskSpaceLow.ticket}, "resource", "inodes", "", "")
           )
         for: 10m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -196,16 +182,14 @@ groups:
             Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free. etcd
             exits when it cannot write to its data directory.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       ## Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
       ## A shard without clusters has no probe histograms.
       - alert: EtcdProbeBucketsMissing
         expr: |-
-          max by (job, instance, version, revision) (etcd_probe_exporter_build_info) unless on (job, instance) etcd_probe_duration_seconds_bucket{le="+Inf"}
-            unless on (job, instance) etcd_probe_exporter_clusters == 0
+          max by (job, instance, version, revision) (etcd_probe_exporter_build_info{${probe_selector}}) unless on (job, instance) etcd_probe_duration_seconds_bucket{${probe_selector},le="+Inf"}
+            unless on (job, instance) etcd_probe_exporter_clusters{${probe_selector}} == 0
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -213,12 +197,10 @@ groups:
           description: >-
             Exporter {{ $labels.instance }} has no classic histogram buckets in Prometheus, which the write latency alerts need.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       - alert: EtcdProbeWatchdog
         expr: |-
           vector(1)
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: none
         annotations:
@@ -226,5 +208,4 @@ groups:
           description: >-
             This alert always fires to show that Prometheus and Alertmanager are working.
             Do now: Route it to a dead man's switch that pages when it stops arriving.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview

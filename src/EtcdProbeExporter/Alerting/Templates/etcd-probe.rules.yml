@@ -1,5 +1,6 @@
-## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The comment after an alert name is the rule's role, which
-## prefixes its settings when several rules share the name. Comments that start with two hashes are left out of the generated file.
+## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The role of a rule prefixes its settings when several
+## rules share an alert name. Every alert also gets keep_firing_for and runbook_url. Comments above the file, a group or a rule are copied to
+## the generated file, unless they start with two hashes.
 ## Mimir allows 20 rules per group. Groups are evaluated concurrently, so an expression may use only series that are recorded earlier in its
 ## own group, or in etcd-probe-identity, whose series rarely change.
 # Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
@@ -16,10 +17,10 @@ groups:
       # The current revision according to each exporter whose linearizable reads work.
       - record: instance:etcd_probe_member_revision:max
         expr: |-
-          max by (${exporter_labels}, cluster_id) (
-            etcd_probe_member_info * on (${series_labels}) group_left () max by (${series_labels}) (etcd_probe_member_revision)
-              and on (${exporter_labels}) etcd_probe_cluster_success{operation="get"} == 1
-              unless on (${series_labels}) irate(etcd_probe_attempts_total{operation="get"}[5m]) == 0
+          max by (${exporter_labels, cluster_id}) (
+            etcd_probe_member_info{${probe_selector}} * on (${series_labels}) group_left () max by (${series_labels}) (etcd_probe_member_revision{${probe_selector}})
+              and on (${exporter_labels}) etcd_probe_cluster_success{${probe_selector},operation="get"} == 1
+              unless on (${series_labels}) irate(etcd_probe_attempts_total{${probe_selector},operation="get"}[${range_5m}]) == 0
           )
       ## etcd computes member IDs from the peer URLs and the cluster token, and the cluster ID from the member IDs (member.go and cluster.go in
       ## server/etcdserver/api/membership).
@@ -28,67 +29,67 @@ groups:
       - record: instance:etcd_probe_cluster_id:timestamp
         expr: |-
           time() * topk by (${exporter_labels}) (1,
-            group by (${exporter_labels}, cluster_id) (
-              etcd_probe_member_info
-                unless on (${series_labels}) etcd_probe_endpoint_state{state="foreign"} == 1
-                unless on (etcd_cluster, cluster_id)
-                  max by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max offset 90s)
-                    > min by (etcd_cluster, cluster_id) (instance:etcd_probe_member_revision:max)
+            group by (${exporter_labels, cluster_id}) (
+              etcd_probe_member_info{${probe_selector}}
+                unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="foreign"} == 1
+                unless on (${cluster_labels, cluster_id})
+                  max by (${cluster_labels, cluster_id}) (instance:etcd_probe_member_revision:max offset 90s)
+                    > min by (${cluster_labels, cluster_id}) (instance:etcd_probe_member_revision:max)
             )
-              or on (${exporter_labels}) group by (${exporter_labels}) (etcd_probe_member_info)
+              or on (${exporter_labels}) group by (${exporter_labels}) (etcd_probe_member_info{${probe_selector}})
           )
             * on (${exporter_labels}) group_left (etcd_endpoint) topk by (${exporter_labels}) (1,
-              etcd_probe_endpoint_configured{source="configured"} or on (${exporter_labels}) group by (${exporter_labels}) (etcd_probe_member_info)
+              etcd_probe_endpoint_configured{${probe_selector},source="configured"} or on (${exporter_labels}) group by (${exporter_labels}) (etcd_probe_member_info{${probe_selector}})
             )
-            and on (${exporter_labels}) etcd_probe_cluster_success{operation="get"} == 1
+            and on (${exporter_labels}) etcd_probe_cluster_success{${probe_selector},operation="get"} == 1
       - record: instance:etcd_probe_cluster_id:last_timestamp
         expr: |-
           topk by (${exporter_labels}) (1, last_over_time(instance:etcd_probe_cluster_id:timestamp[24h]))
       # The cluster that an exporter last read from, unless the exporter has been given other endpoints since.
       - record: instance:etcd_probe_cluster_id:info
         expr: |-
-          group by (${exporter_labels}, cluster_id) (
+          group by (${exporter_labels, cluster_id}) (
             instance:etcd_probe_cluster_id:last_timestamp{cluster_id!=""}
               unless (
                 instance:etcd_probe_cluster_id:last_timestamp{etcd_endpoint!=""}
-                  and on (${exporter_labels}) etcd_probe_endpoint_configured
-                  unless on (${series_labels}) etcd_probe_endpoint_configured
+                  and on (${exporter_labels}) etcd_probe_endpoint_configured{${probe_selector}}
+                  unless on (${series_labels}) etcd_probe_endpoint_configured{${probe_selector}}
               )
           )
       # The member behind each endpoint. Gateways and proxies are excluded, because each exporter may reach a different member through them.
       - record: instance:etcd_probe_member_id:info
         expr: |-
-          topk by (${series_labels}) (1, group by (${series_labels}, member_id) (etcd_probe_endpoint_member_info)) ${join_cluster_id}
-            unless on (${series_labels}) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
+          topk by (${series_labels}) (1, group by (${series_labels, member_id}) (etcd_probe_endpoint_member_info{${probe_selector}})) ${join_cluster_id}
+            unless on (${series_labels}) etcd_probe_endpoint_info{${probe_selector},kind=~"gateway|proxy"}
   - name: etcd-probe-cluster
     rules:
       # The current time, for exporters that report an outage.
       - record: instance:etcd_probe_cluster_failing:timestamp
         expr: |-
           time() * group by (${exporter_labels}) (
-            etcd_probe_cluster_writable == 0 or etcd_probe_cluster_success{operation="get"} == 0
-              or etcd_probe_cluster_failure_tolerance < 0 or etcd_probe_cluster_has_leader == 0
+            etcd_probe_cluster_writable{${probe_selector}} == 0 or etcd_probe_cluster_success{${probe_selector},operation="get"} == 0
+              or etcd_probe_cluster_failure_tolerance{${probe_selector}} < 0 or etcd_probe_cluster_has_leader{${probe_selector}} == 0
           )
       # Operations that succeeded within a second for an exporter between its last two scrapes. The gauge alone is not enough: it stays 1 for
       # minutes into an outage if the interval or timeout is long, or if the scrapes stop. A linearizable read proves leader and quorum.
       - record: cluster_id:etcd_probe_cluster_success:fresh
         expr: |-
-          group by (etcd_cluster, cluster_id, operation) (
+          group by (${cluster_labels, cluster_id, operation}) (
             (
-              etcd_probe_cluster_success == 1
+              etcd_probe_cluster_success{${probe_selector}} == 1
                 unless on (${exporter_labels}) instance:etcd_probe_cluster_failing:timestamp
-                unless irate(etcd_probe_cluster_attempts_total[5m]) == 0
-                unless ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{le="1.0"}[5m]) == 0
-                unless timestamp(etcd_probe_cluster_success)
-                  < on (etcd_cluster) group_left () min by (etcd_cluster) (min_over_time(instance:etcd_probe_cluster_failing:timestamp[2m]))
+                unless irate(etcd_probe_cluster_attempts_total{${probe_selector}}[${range_5m}]) == 0
+                unless ignoring (le) irate(etcd_probe_cluster_duration_seconds_bucket{${probe_selector},le="1.0"}[${range_5m}]) == 0
+                unless timestamp(etcd_probe_cluster_success{${probe_selector}})
+                  < on (${cluster_labels}) group_left () min by (${cluster_labels}) (min_over_time(instance:etcd_probe_cluster_failing:timestamp[${range_2m}]))
             ) ${join_cluster_id}
           )
       # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed.
       - record: instance:etcd_probe_cluster_reads_isolated:info
         expr: |-
           group by (${exporter_labels}) (
-            (etcd_probe_cluster_success{operation="get"} == 0) ${join_cluster_id}
-              and on (etcd_cluster, cluster_id, operation) cluster_id:etcd_probe_cluster_success:fresh
+            (etcd_probe_cluster_success{${probe_selector},operation="get"} == 0) ${join_cluster_id}
+              and on (${cluster_labels, cluster_id, operation}) cluster_id:etcd_probe_cluster_success:fresh
           )
       # With a 1m scrape interval, a single sample outlasts the "for" duration. The first "unless" clause then requires two bad samples in a row.
       # The second one drops an exporter if the operation works for another exporter of the same cluster. The other exporter's latest success may
@@ -96,15 +97,14 @@ groups:
       # rolling restart, keep one alert pending, so the first recent failure sets that age. The next three alerts work in the same way.
       - alert: EtcdClusterWritesFailing
         expr: |-
-          max by (etcd_cluster) (
-            etcd_probe_cluster_writable == 0
-              unless (max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4)
+          max by (${cluster_labels}) (
+            etcd_probe_cluster_writable{${probe_selector}} == 0
+              unless (max_over_time(etcd_probe_cluster_writable{${probe_selector}}[${range_2m}]) > 0 and count_over_time(etcd_probe_cluster_writable{${probe_selector}}[${range_2m}]) < 4)
               unless on (${exporter_labels}) (
                 ${vouched_for}{operation="put"}
               )
           )
         for: 30s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -112,19 +112,17 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for ${for}, even with failover.
             Do now: ${cluster_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdClusterReadsFailing
         expr: |-
-          max by (etcd_cluster) (
-            etcd_probe_cluster_success{operation="get"} == 0
-              unless (max_over_time(etcd_probe_cluster_success{operation="get"}[2m]) > 0 and count_over_time(etcd_probe_cluster_success{operation="get"}[2m]) < 4)
+          max by (${cluster_labels}) (
+            etcd_probe_cluster_success{${probe_selector},operation="get"} == 0
+              unless (max_over_time(etcd_probe_cluster_success{${probe_selector},operation="get"}[${range_2m}]) > 0 and count_over_time(etcd_probe_cluster_success{${probe_selector},operation="get"}[${range_2m}]) < 4)
               unless on (${exporter_labels}) (
                 ${vouched_for}{operation="get"}
               )
           )
         for: 30s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -132,20 +130,18 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for ${for}, even with failover.
             Do now: ${cluster_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
-          max by (etcd_cluster) (
-            etcd_probe_cluster_failure_tolerance < 0
-              unless (max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0 and count_over_time(etcd_probe_cluster_failure_tolerance[2m]) < 4)
+          max by (${cluster_labels}) (
+            etcd_probe_cluster_failure_tolerance{${probe_selector}} < 0
+              unless (max_over_time(etcd_probe_cluster_failure_tolerance{${probe_selector}}[${range_2m}]) >= 0 and count_over_time(etcd_probe_cluster_failure_tolerance{${probe_selector}}[${range_2m}]) < 4)
               unless on (${exporter_labels}) (
                 ${vouched_for}{operation="get"}
               )
           )
         for: 30s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -154,18 +150,16 @@ groups:
             Cluster {{ $labels.etcd_cluster }} needs {{ $value | printf "%.0f" | reReplaceAll "-" "" }} more voting member(s) for quorum.
             Writes and linearizable reads fail until quorum is restored.
             Do now: ${cluster_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdNoLeader
         expr: |-
-          max by (etcd_cluster) (
-            etcd_probe_cluster_has_leader == 0
+          max by (${cluster_labels}) (
+            etcd_probe_cluster_has_leader{${probe_selector}} == 0
               unless on (${exporter_labels}) (
                 ${vouched_for}{operation="get"}
               )
           )
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -173,20 +167,18 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had no leader for ${for}. Writes and linearizable reads fail until a leader is elected.
             Do now: ${cluster_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
-          max by (etcd_cluster) (
-            etcd_probe_cluster_failure_tolerance == 0
-              and on (${exporter_labels}) etcd_probe_cluster_members{role="voter"} > 2
+          max by (${cluster_labels}) (
+            etcd_probe_cluster_failure_tolerance{${probe_selector}} == 0
+              and on (${exporter_labels}) etcd_probe_cluster_members{${probe_selector},role="voter"} > 2
               unless on (${exporter_labels}) (
-                instance:etcd_probe_cluster_id:info and on (etcd_cluster, cluster_id) (etcd_probe_cluster_failure_tolerance > 0) ${join_cluster_id}
+                instance:etcd_probe_cluster_id:info and on (${cluster_labels, cluster_id}) (etcd_probe_cluster_failure_tolerance{${probe_selector}} > 0) ${join_cluster_id}
               )
           )
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -195,12 +187,11 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for ${for}. It will lose quorum if one more voting member
             fails.
             Do now: ${cluster_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdSplitBrain # page
+      - alert: EtcdSplitBrain
+        role: page
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="confirmed"}) == 1
-        keep_firing_for: ${keep_firing_for}
+          max by (${cluster_labels}) (etcd_probe_cluster_split_brain{${probe_selector},state="confirmed"}) == 1
         labels:
           severity: critical
         annotations:
@@ -209,13 +200,12 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has a split brain: the exporter observed two cluster IDs, two leaders committing in one term,
             or a read that missed an acknowledged write.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdSplitBrain # ticket
+      - alert: EtcdSplitBrain
+        role: ticket
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
+          max by (${cluster_labels}) (etcd_probe_cluster_split_brain{${probe_selector},state="suspected"}) == 1
         for: 30s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -224,12 +214,10 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader. Either no quorum agrees on one of them, or both keep
             committing.
             Do now: Wait a minute in case an election is in progress, then run etcd-probe-exporter check.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdConsistencyViolation
         expr: |-
-          sum by (etcd_cluster, kind) (increase(etcd_probe_consistency_violations_total[1h])) > 0
-        keep_firing_for: ${keep_firing_for}
+          sum by (${cluster_labels, kind}) (increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h])) > 0
         labels:
           severity: critical
         annotations:
@@ -237,21 +225,19 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
       # The 4m range is shorter than the "for" duration, so a single burst does not fire.
       - alert: EtcdFrequentLeaderChanges
         expr: |-
-          max by (etcd_cluster) (
-            max by (${exporter_labels}) (etcd_probe_cluster_raft_term - min_over_time(etcd_probe_cluster_raft_term[15m]))
+          max by (${cluster_labels}) (
+            max by (${exporter_labels}) (etcd_probe_cluster_raft_term{${probe_selector}} - min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[15m]))
               > ${EtcdFrequentLeaderChanges.more_than} + (
-                max by (${exporter_labels}) (etcd_probe_cluster_members{role="voter"} > 3) - 3 or 0 * group by (${exporter_labels}) (etcd_probe_cluster_raft_term)
+                max by (${exporter_labels}) (etcd_probe_cluster_members{${probe_selector},role="voter"} > 3) - 3 or 0 * group by (${exporter_labels}) (etcd_probe_cluster_raft_term{${probe_selector}})
               )
-              and on (${exporter_labels}) etcd_probe_cluster_raft_term > min_over_time(etcd_probe_cluster_raft_term[4m])
+              and on (${exporter_labels}) etcd_probe_cluster_raft_term{${probe_selector}} > min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_4m}])
           )
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -259,13 +245,11 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader elections (raft term increases) in the last 15 minutes.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdTermDivergence
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_term_spread) > 0
+          max by (${cluster_labels}) (etcd_probe_cluster_term_spread{${probe_selector}}) > 0
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -273,13 +257,11 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for ${for} (currently by {{ $value }}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdMemberListMismatch
         expr: |-
-          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (${exporter_labels}) instance:etcd_probe_cluster_reads_isolated:info) > 0
+          max by (${cluster_labels, kind}) (etcd_probe_cluster_member_mismatch{${probe_selector}} unless on (${exporter_labels}) instance:etcd_probe_cluster_reads_isolated:info) > 0
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -288,13 +270,11 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}: {{ $value }}). The
             reported failure tolerance may be unknown or wrong.
             Do now: Run etcd-probe-exporter check to see which members are affected.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdVersionsDiffer
         expr: |-
-          count by (etcd_cluster) (max by (etcd_cluster, version) (etcd_probe_member_info{version!=""})) > 1
+          count by (${cluster_labels}) (max by (${cluster_labels, version}) (etcd_probe_member_info{${probe_selector},version!=""})) > 1
         for: 1h
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -302,7 +282,6 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for ${for}.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-endpoint
     rules:
@@ -312,30 +291,30 @@ groups:
       ## One series per member ID. If several endpoints point to the same member, one of them is chosen.
       - record: etcd_member:etcd_probe_member:info
         expr: |-
-          topk by (etcd_cluster, alarm_member_id) (1,
-            max by (etcd_cluster, alarm_member_id, etcd_endpoint, etcd_member, node) (
-              label_replace(etcd_probe_endpoint_member_info, "alarm_member_id", "$1", "member_id", "(.+)")
+          topk by (${cluster_labels, alarm_member_id}) (1,
+            max by (${cluster_labels, alarm_member_id, etcd_endpoint, etcd_member, node}) (
+              label_replace(etcd_probe_endpoint_member_info{${probe_selector}}, "alarm_member_id", "$1", "member_id", "(.+)")
                 ${join_member}
             )
           )
       ## Recorded because the alert reads a 9m range of it. The second operand supports exporter 0.1, which has no put_excess histogram.
       - record: etcd_endpoint:etcd_probe_put_slow:ratio5m
         expr: |-
-          1 - sum by (${alert_labels}) (rate(etcd_probe_put_excess_seconds_bucket{le="${EtcdProbeSlowWrites.slow}"}[5m]) ${join_member})
-            / sum by (${alert_labels}) (rate(etcd_probe_put_excess_seconds_count[5m]) ${join_member})
+          1 - sum by (${alert_labels}) (rate(etcd_probe_put_excess_seconds_bucket{${probe_selector},le="${EtcdProbeSlowWrites.slow}"}[${range_5m}]) ${join_member})
+            / sum by (${alert_labels}) (rate(etcd_probe_put_excess_seconds_count{${probe_selector}}[${range_5m}]) ${join_member})
             or
-          1 - sum by (${alert_labels}) (rate(etcd_probe_duration_seconds_bucket{operation="put",le="${EtcdProbeSlowWrites.slow}"}[5m]) ${join_member})
-            / sum by (${alert_labels}) (rate(etcd_probe_duration_seconds_count{operation="put"}[5m]) ${join_member})
+          1 - sum by (${alert_labels}) (rate(etcd_probe_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdProbeSlowWrites.slow}"}[${range_5m}]) ${join_member})
+            / sum by (${alert_labels}) (rate(etcd_probe_duration_seconds_count{${probe_selector},operation="put"}[${range_5m}]) ${join_member})
       # Endpoints that an exporter finds unavailable. max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one
       # that stays down.
       - record: instance:etcd_probe_endpoint_down:info
         expr: |-
-          max by (job, instance, ${alert_labels}) (
+          max by (${job, instance, alert_labels}) (
             (
-              max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
+              max_over_time(etcd_probe_endpoint_state{${probe_selector},state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[${range_1m}]) == 1
                 or on (${series_labels}) (
-                  etcd_probe_endpoint_state{state="no_leader"} == 1
-                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
+                  etcd_probe_endpoint_state{${probe_selector},state="no_leader"} == 1
+                    and on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_has_leader{${probe_selector}}) == 1
                 )
             ) ${join_member}
           )
@@ -344,20 +323,20 @@ groups:
         expr: |-
           instance:etcd_probe_endpoint_down:info
             and on (${series_labels}) (
-              instance:etcd_probe_member_id:info and on (etcd_cluster, cluster_id, member_id)
-                (etcd_probe_endpoint_state == 1 unless on (${series_labels}) instance:etcd_probe_endpoint_down:info) ${join_member_id}
+              instance:etcd_probe_member_id:info and on (${cluster_labels, cluster_id, member_id})
+                (etcd_probe_endpoint_state{${probe_selector}} == 1 unless on (${series_labels}) instance:etcd_probe_endpoint_down:info) ${join_member_id}
             )
       # Operations on a member that have succeeded for two minutes for some exporter, each time within a second, and did so again between its
       # last two scrapes. The value is that exporter's probe rate.
       - record: etcd_endpoint:etcd_probe_success:steady
         expr: |-
-          max by (${alert_labels}, cluster_id, member_id, operation) (
+          max by (${alert_labels, cluster_id, member_id, operation}) (
             (
-              rate(etcd_probe_attempts_total[2m])
-                and min_over_time(etcd_probe_success[2m]) == 1
-                and irate(etcd_probe_attempts_total[2m]) > 0
-                and time() - timestamp(etcd_probe_success) < 30
-                unless rate(etcd_probe_duration_seconds_count[2m]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{le="1.0"}[2m])
+              rate(etcd_probe_attempts_total{${probe_selector}}[${range_2m}])
+                and min_over_time(etcd_probe_success{${probe_selector}}[${range_2m}]) == 1
+                and irate(etcd_probe_attempts_total{${probe_selector}}[${range_2m}]) > 0
+                and time() - timestamp(etcd_probe_success{${probe_selector}}) < 30
+                unless rate(etcd_probe_duration_seconds_count{${probe_selector}}[${range_2m}]) > ignoring (le) rate(etcd_probe_duration_seconds_bucket{${probe_selector},le="1.0"}[${range_2m}])
             ) ${join_member_id} ${join_member}
           )
       ## The two ranges overlap, so an exporter never vouches for itself.
@@ -365,10 +344,10 @@ groups:
       # than the failure. It must also probe about as often, or it could miss intermittent stalls.
       - record: instance:etcd_probe_failure_isolated:info
         expr: |-
-          group by (${series_labels}, operation) (
-            (rate(etcd_probe_attempts_total[2m]) and min_over_time(etcd_probe_success[90s] offset 30s) == 0) ${join_member_id}
-              < on (etcd_cluster, cluster_id, member_id, operation) group_left ()
-                1.5 * max by (etcd_cluster, cluster_id, member_id, operation) (etcd_endpoint:etcd_probe_success:steady)
+          group by (${series_labels, operation}) (
+            (rate(etcd_probe_attempts_total{${probe_selector}}[${range_2m}]) and min_over_time(etcd_probe_success{${probe_selector}}[${range_90s}] offset 30s) == 0) ${join_member_id}
+              < on (${cluster_labels, cluster_id, member_id, operation}) group_left ()
+                1.5 * max by (${cluster_labels, cluster_id, member_id, operation}) (etcd_endpoint:etcd_probe_success:steady)
           )
       - alert: EtcdProbeExporterIsolated
         expr: |-
@@ -376,7 +355,6 @@ groups:
             group by (${series_labels}) (instance:etcd_probe_endpoint_isolated:info or instance:etcd_probe_failure_isolated:info)
           )
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -385,7 +363,6 @@ groups:
             Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed for ${for},
             but the same members respond to another exporter.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
@@ -398,72 +375,70 @@ groups:
           max by (${alert_labels}) (
             (
               (
-                etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"} == 1
-                  or avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
-                    and changes(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[15m]) > 2
-                    and max_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[90s]) == 1
+                etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"} == 1
+                  or avg_over_time(etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"}[${range_5m}]) > 0.4
+                    and changes(etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"}[15m]) > 2
+                    and max_over_time(etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"}[${range_90s}]) == 1
               )
                 unless on (${series_labels}) (
-                  etcd_probe_endpoint_stall_info{where="backend"} == 1
-                    unless on (${series_labels}) last_over_time(etcd_probe_endpoint_stall_info{where!="backend"}[2m])
+                  etcd_probe_endpoint_stall_info{${probe_selector},where="backend"} == 1
+                    unless on (${series_labels}) last_over_time(etcd_probe_endpoint_stall_info{${probe_selector},where!="backend"}[${range_2m}])
                 )
-                unless on (etcd_cluster) (
-                  count by (etcd_cluster) (max by (${alert_labels}) ((etcd_probe_endpoint_state{state="apply_stalled"} == 1) ${join_member}))
-                    >= on (etcd_cluster) (max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 1)
-                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
-                )
-                or on (${series_labels}) (
-                  etcd_probe_endpoint_stall_info{where="backend"} == 1
-                    and on (${series_labels}) etcd_probe_endpoint_stall_info{where="backend"} offset 90s == 1
+                unless on (${cluster_labels}) (
+                  count by (${cluster_labels}) (max by (${alert_labels}) ((etcd_probe_endpoint_state{${probe_selector},state="apply_stalled"} == 1) ${join_member}))
+                    >= on (${cluster_labels}) (max by (${cluster_labels}) (etcd_probe_cluster_members{${probe_selector},role="voter"}) > 1)
+                    and on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_writable{${probe_selector}}) == 0
                 )
                 or on (${series_labels}) (
-                  etcd_probe_in_flight_seconds{operation="put"} > ${EtcdEndpointWriteStalled.in_flight}
-                    and on (${series_labels}) etcd_probe_success{operation="get_local"} == 1
-                    and on (${series_labels}) etcd_probe_in_flight_seconds{operation="get_local"} < ${EtcdEndpointWriteStalled.in_flight}
-                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
+                  etcd_probe_endpoint_stall_info{${probe_selector},where="backend"} == 1
+                    and on (${series_labels}) etcd_probe_endpoint_stall_info{${probe_selector},where="backend"} offset 90s == 1
+                )
+                or on (${series_labels}) (
+                  etcd_probe_in_flight_seconds{${probe_selector},operation="put"} > ${EtcdEndpointWriteStalled.in_flight}
+                    and on (${series_labels}) etcd_probe_success{${probe_selector},operation="get_local"} == 1
+                    and on (${series_labels}) etcd_probe_in_flight_seconds{${probe_selector},operation="get_local"} < ${EtcdEndpointWriteStalled.in_flight}
+                    and on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_writable{${probe_selector}}) == 1
                     and on (${series_labels}) (
-                      etcd_probe_endpoint_state{state="healthy"} == 1
-                        or etcd_probe_endpoint_state{state="slow"} == 1
+                      etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1
+                        or etcd_probe_endpoint_state{${probe_selector},state="slow"} == 1
                           and on (${series_labels})
-                            max by (${series_labels}) (increase(etcd_probe_failures_total{operation!="watch",reason="timeout"}[1m] offset 15s)) == 0
-                          and on (${series_labels}) max by (${series_labels}) (increase(etcd_probe_skipped_total{reason="in_flight"}[1m])) < 3
+                            max by (${series_labels}) (increase(etcd_probe_failures_total{${probe_selector},operation!="watch",reason="timeout"}[${range_1m}] offset 15s)) == 0
+                          and on (${series_labels}) max by (${series_labels}) (increase(etcd_probe_skipped_total{${probe_selector},reason="in_flight"}[${range_1m}])) < 3
                     )
                 )
             ) ${join_member}
               ${unless_working}{operation="put"}
           )
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
           summary: Writes through an etcd endpoint are stalled.
           description: >-
-            ${endpoint} {{ range printf "topk(1, etcd_probe_endpoint_state{state=~\"write_stalled|apply_stalled\"} == 1 ${this_endpoint})"
+            ${endpoint} {{ range printf "topk(1, etcd_probe_endpoint_state{${probe_selector},state=~\"write_stalled|apply_stalled\"} == 1 ${this_endpoint})"
             ${this_endpoint_args} | query }}is {{ .Labels.state }}. The member is reachable, but writes through it time out.{{ else }}has
             had stalled writes in the last few minutes.{{ end }}
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The reported stall location can change during a stall, so any recent "log" or "disk" location counts. With a 1m scrape interval, two
       # samples must report the stall.
-      - alert: EtcdDiskStalled # probes
+      - alert: EtcdDiskStalled
+        role: probes
         expr: |-
           max by (${alert_labels}) (
             (
-              last_over_time(etcd_probe_endpoint_stall_info{where=~"log|disk"}[2m]) == 1
-                and on (${series_labels}) etcd_probe_endpoint_state{state="write_stalled"} == 1
-                unless on (${series_labels}) etcd_probe_member_has_leader == 0
+              last_over_time(etcd_probe_endpoint_stall_info{${probe_selector},where=~"log|disk"}[${range_2m}]) == 1
+                and on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="write_stalled"} == 1
+                unless on (${series_labels}) etcd_probe_member_has_leader{${probe_selector}} == 0
                 unless on (${series_labels}) (
-                  min_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) == 0
-                    and count_over_time(etcd_probe_endpoint_state{state="write_stalled"}[2m]) < 4
+                  min_over_time(etcd_probe_endpoint_state{${probe_selector},state="write_stalled"}[${range_2m}]) == 0
+                    and count_over_time(etcd_probe_endpoint_state{${probe_selector},state="write_stalled"}[${range_2m}]) < 4
                 )
                 ${unless_working}{operation="put"}
             ) ${join_member}
           )
-            and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
+            and on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_writable{${probe_selector}}) == 1
         for: 20s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -471,16 +446,14 @@ groups:
           description: >-
             ${endpoint}: a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable.
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdEndpointReadStalled
         expr: |-
           max by (${alert_labels}) (
-            (etcd_probe_endpoint_state{state="read_stalled"} == 1) ${join_member}
+            (etcd_probe_endpoint_state{${probe_selector},state="read_stalled"} == 1) ${join_member}
               ${unless_working}{operation="get"}
           )
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -488,16 +461,14 @@ groups:
           description: >-
             ${endpoint}: linearizable reads have timed out for ${for}. Writes and serializable reads still succeed.
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWatchStalled
         expr: |-
           max by (${alert_labels}) (
-            (etcd_probe_endpoint_state{state="watch_stalled"} == 1) ${join_member}
+            (etcd_probe_endpoint_state{${probe_selector},state="watch_stalled"} == 1) ${join_member}
               ${unless_working}{operation="watch"}
           )
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -505,16 +476,15 @@ groups:
           description: >-
             ${endpoint} has delivered no watch events for ${for}, although writes succeed. Clients that watch through it have stale data.
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdLeaseFailing # page
+      - alert: EtcdLeaseFailing
+        role: page
         expr: |-
           max by (${alert_labels}) (
-            (etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) ${join_member}
+            (etcd_probe_endpoint_lease_info{${probe_selector},trouble="not_renewed"} == 1) ${join_member}
               ${unless_working}{operation="lease"}
           )
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -523,13 +493,12 @@ groups:
             ${endpoint}: lease renewals have failed for ${for}, although writes succeed. Its clients lose their locks when their leases
             expire.
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdLeaseFailing # ticket
+      - alert: EtcdLeaseFailing
+        role: ticket
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_lease_info{trouble=~"ended_early|never_ends"} == 1) ${join_member})
+          max by (${alert_labels}) ((etcd_probe_endpoint_lease_info{${probe_selector},trouble=~"ended_early|never_ends"} == 1) ${join_member})
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -538,13 +507,11 @@ groups:
             ${endpoint}: a probe lease expired before its TTL or failed to expire. Two clients may hold the same lock, or a lock may never
             be released.
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLargePacketsLost
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_large_values_lost == 1) ${join_member})
+          max by (${alert_labels}) ((etcd_probe_endpoint_large_values_lost{${probe_selector}} == 1) ${join_member})
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -552,31 +519,27 @@ groups:
           description: >-
             ${endpoint}: requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdEndpointDown
         expr: |-
           max by (${alert_labels}) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
           summary: etcd endpoint is unavailable.
           description: >-
-            ${endpoint} has been unavailable or flapping for ${for}.{{ range printf "topk(1, etcd_probe_endpoint_state == 1
+            ${endpoint} has been unavailable or flapping for ${for}.{{ range printf "topk(1, etcd_probe_endpoint_state{${probe_selector}} == 1
             ${this_endpoint})" ${this_endpoint_args} | query }} Its current state is {{ .Labels.state }}.{{ end }}
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The offset keeps a short history, as after an installation, from standing in for the whole range.
       - alert: EtcdProbeSlowWrites
         expr: |-
           min_over_time(etcd_endpoint:etcd_probe_put_slow:ratio5m[9m]) > ${EtcdProbeSlowWrites.ticket}
             and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m
-            or max by (${alert_labels}) ((etcd_probe_endpoint_state{state="slow"} == 1) ${join_member})
+            or max by (${alert_labels}) ((etcd_probe_endpoint_state{${probe_selector},state="slow"} == 1) ${join_member})
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -585,20 +548,18 @@ groups:
             ${endpoint}: {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes took longer than
             ${EtcdProbeSlowWrites.slow}, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
             Do now: ${endpoint_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdStaleLeader
         expr: |-
           max by (${alert_labels}) (
             (
-              etcd_probe_member_is_leader == 1
-                unless on (etcd_cluster, etcd_endpoint) label_replace(etcd_probe_cluster_leader_info, "etcd_endpoint", "$1", "leader_endpoint", "(.+)")
+              etcd_probe_member_is_leader{${probe_selector}} == 1
+                unless on (${cluster_labels, etcd_endpoint}) label_replace(etcd_probe_cluster_leader_info{${probe_selector}}, "etcd_endpoint", "$1", "leader_endpoint", "(.+)")
             ) ${join_member}
           )
-            and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="stale_leader"}) == 1
-            or on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="stale_leader"}) == 1
+            and on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_split_brain{${probe_selector},state="stale_leader"}) == 1
+            or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_split_brain{${probe_selector},state="stale_leader"}) == 1
         for: 30s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -607,15 +568,13 @@ groups:
             {{ if $labels.etcd_endpoint }}${endpoint}{{ else }}A member of cluster {{ $labels.etcd_cluster }}{{ end }} still claims to be
             the leader after losing leadership. It cannot commit, so this is not a split brain.
             Do now: ${cluster_first_step}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdAlarmNoSpace
         expr: |-
-          max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="NOSPACE"} == 1)
-            * on (etcd_cluster, alarm_member_id) group_left (etcd_endpoint, etcd_member, node) etcd_member:etcd_probe_member:info
-            or on (etcd_cluster, alarm_member_id) max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="NOSPACE"} == 1)
-            or on (etcd_cluster) max by (etcd_cluster) (etcd_probe_endpoint_state{state="no_space"} == 1)
-        keep_firing_for: ${keep_firing_for}
+          max by (${cluster_labels, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector},alarm="NOSPACE"} == 1)
+            * on (${cluster_labels, alarm_member_id}) group_left (etcd_endpoint, etcd_member, node) etcd_member:etcd_probe_member:info
+            or on (${cluster_labels, alarm_member_id}) max by (${cluster_labels, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector},alarm="NOSPACE"} == 1)
+            or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="no_space"} == 1)
         labels:
           severity: critical
         annotations:
@@ -625,15 +584,13 @@ groups:
             {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
             {{ $labels.alarm_member_id }}{{ end }} and rejects all writes.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdAlarmCorrupt
         expr: |-
-          max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="CORRUPT"} == 1)
-            * on (etcd_cluster, alarm_member_id) group_left (etcd_endpoint, etcd_member, node) etcd_member:etcd_probe_member:info
-            or on (etcd_cluster, alarm_member_id) max by (etcd_cluster, alarm_member_id) (etcd_probe_member_alarm{alarm="CORRUPT"} == 1)
-            or on (etcd_cluster) max by (etcd_cluster) (etcd_probe_endpoint_state{state="corrupt"} == 1)
-        keep_firing_for: ${keep_firing_for}
+          max by (${cluster_labels, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector},alarm="CORRUPT"} == 1)
+            * on (${cluster_labels, alarm_member_id}) group_left (etcd_endpoint, etcd_member, node) etcd_member:etcd_probe_member:info
+            or on (${cluster_labels, alarm_member_id}) max by (${cluster_labels, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector},alarm="CORRUPT"} == 1)
+            or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="corrupt"} == 1)
         labels:
           severity: critical
         annotations:
@@ -643,7 +600,6 @@ groups:
             {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
             {{ $labels.alarm_member_id }}{{ end }} and rejects all writes.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-error-budget
     rules:
@@ -653,47 +609,47 @@ groups:
       # The sum includes the pods that had the same address before, and the copies from two Prometheus replicas count once.
       - record: instance:etcd_probe_cluster_puts:increase
         expr: |-
-          sum by (${exporter_labels}, window, result) (
+          sum by (${exporter_labels, window, result}) (
             max without (prometheus_replica, replica) (
               label_replace(
-                label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]), "window", "5m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]), "window", "30m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]), "window", "1h", "", "")
-                  or label_replace(increase(etcd_probe_cluster_attempts_total{operation="put"}[6h]), "window", "6h", "", ""),
+                label_replace(increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[6h]), "window", "6h", "", ""),
                 "result", "attempted", "", ""
               ) or label_replace(
-                label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[5m]), "window", "5m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[30m]), "window", "30m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[1h]), "window", "1h", "", "")
-                  or label_replace(increase(etcd_probe_cluster_failures_total{operation="put"}[6h]), "window", "6h", "", ""),
+                label_replace(increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[6h]), "window", "6h", "", ""),
                 "result", "failed", "", ""
               ) or label_replace(
-                label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[5m]), "window", "5m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[30m]), "window", "30m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[1h]), "window", "1h", "", "")
-                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count[6h]), "window", "6h", "", ""),
+                label_replace(increase(etcd_probe_cluster_put_excess_seconds_count{${probe_selector}}[${range_5m}]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count{${probe_selector}}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count{${probe_selector}}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_count{${probe_selector}}[6h]), "window", "6h", "", ""),
                 "result", "succeeded", "", ""
               ) or label_replace(
-                label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]), "window", "5m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]), "window", "30m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]), "window", "1h", "", "")
-                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]), "window", "6h", "", ""),
+                label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}[${range_5m}]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]), "window", "6h", "", ""),
                 "result", "fast", "", ""
               )
             )
-          ) or sum by (${exporter_labels}, window, result) (
+          ) or sum by (${exporter_labels, window, result}) (
             max without (prometheus_replica, replica) (
               label_replace(
-                label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]), "window", "5m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]), "window", "30m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h]), "window", "1h", "", "")
-                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h]), "window", "6h", "", ""),
+                label_replace(increase(etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"}[${range_5m}]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"}[6h]), "window", "6h", "", ""),
                 "result", "succeeded", "", ""
               ) or label_replace(
-                label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]), "window", "5m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]), "window", "30m", "", "")
-                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]), "window", "1h", "", "")
-                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]), "window", "6h", "", ""),
+                label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[${range_5m}]), "window", "5m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]), "window", "30m", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]), "window", "1h", "", "")
+                  or label_replace(increase(etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]), "window", "6h", "", ""),
                 "result", "fast", "", ""
               )
             )
@@ -702,14 +658,14 @@ groups:
       # is not the cause. The other exporter must be running and have about as many writes in the window as any.
       - record: instance:etcd_probe_cluster_puts_isolated:info
         expr: |-
-          group by (${exporter_labels}, window) (
+          group by (${exporter_labels, window}) (
             (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) ${join_cluster_id}
-              > on (etcd_cluster, cluster_id, window) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id, window) (
+              > on (${cluster_labels, cluster_id, window}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id, window}) (
                 (1 - instance:etcd_probe_cluster_puts:increase{result="fast"} / ignoring (result) instance:etcd_probe_cluster_puts:increase{result="attempted"}) ${join_cluster_id}
-                  and on (${exporter_labels}) etcd_probe_cluster_success{operation="put"}
-                  and on (${exporter_labels}, window) instance:etcd_probe_cluster_puts:increase{result="attempted"} ${join_cluster_id}
-                    > on (etcd_cluster, cluster_id, window) group_left ()
-                      max by (etcd_cluster, cluster_id, window) (instance:etcd_probe_cluster_puts:increase{result="attempted"} ${join_cluster_id}) / 1.5
+                  and on (${exporter_labels}) etcd_probe_cluster_success{${probe_selector},operation="put"}
+                  and on (${exporter_labels, window}) instance:etcd_probe_cluster_puts:increase{result="attempted"} ${join_cluster_id}
+                    > on (${cluster_labels, cluster_id, window}) group_left ()
+                      max by (${cluster_labels, cluster_id, window}) (instance:etcd_probe_cluster_puts:increase{result="attempted"} ${join_cluster_id}) / 1.5
               )
           )
       # The writes of the remaining exporters. A running exporter inherits those of the same cluster's exporters that are gone, so that a
@@ -717,100 +673,100 @@ groups:
       - record: instance:etcd_probe_cluster_puts:counted
         expr: |-
           (
-            (instance:etcd_probe_cluster_puts:increase and on (${exporter_labels}) etcd_probe_cluster_attempts_total) ${join_cluster_id}
-              + on (etcd_cluster, cluster_id, window, result) group_left () sum by (etcd_cluster, cluster_id, window, result) (
+            (instance:etcd_probe_cluster_puts:increase and on (${exporter_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}) ${join_cluster_id}
+              + on (${cluster_labels, cluster_id, window, result}) group_left () sum by (${cluster_labels, cluster_id, window, result}) (
                 instance:etcd_probe_cluster_puts:increase ${join_cluster_id}
-                  unless on (${exporter_labels}) etcd_probe_cluster_attempts_total
-                  unless on (${exporter_labels}, window) instance:etcd_probe_cluster_puts_isolated:info
+                  unless on (${exporter_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
+                  unless on (${exporter_labels, window}) instance:etcd_probe_cluster_puts_isolated:info
               )
-              or on (${exporter_labels}, window, result) instance:etcd_probe_cluster_puts:increase
+              or on (${exporter_labels, window, result}) instance:etcd_probe_cluster_puts:increase
           )
-            unless on (${exporter_labels}, window) instance:etcd_probe_cluster_puts_isolated:info
+            unless on (${exporter_labels, window}) instance:etcd_probe_cluster_puts_isolated:info
       # Each value is the highest of any exporter.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="1h",result="failed"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="6h",result="failed"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="attempted"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="5m",result="failed"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="30m",result="failed"}
           )
       ## Only successful writes count, because failed writes consume the error budget.
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             1 - instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             1 - instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             1 - instance:etcd_probe_cluster_puts:counted{window="1h",result="fast"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="1h",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             1 - instance:etcd_probe_cluster_puts:counted{window="6h",result="fast"}
               / ignoring (result) (instance:etcd_probe_cluster_puts:counted{window="6h",result="succeeded"} > 0)
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="5m",result="succeeded"}
               - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="5m",result="fast"}
           )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
-          max by (etcd_cluster) (
+          max by (${cluster_labels}) (
             instance:etcd_probe_cluster_puts:counted{window="30m",result="succeeded"}
               - ignoring (result) instance:etcd_probe_cluster_puts:counted{window="30m",result="fast"}
           )
       # Each "unless" clause drops a single burst that has ended: no bad write in a range shorter than the "for" duration, and no burn in the
       # previous short window.
-      - alert: EtcdWriteErrorBudgetBurn # page
+      - alert: EtcdWriteErrorBudgetBurn
+        role: page
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
-            unless on (etcd_cluster) (
-              sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s])) == 0
-                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
+            unless on (${cluster_labels}) (
+              sum by (${cluster_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_90s}])) == 0
+                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
             )
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -819,19 +775,18 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last hour (budget
             ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdWriteErrorBudgetBurn # ticket
+      - alert: EtcdWriteErrorBudgetBurn
+        role: ticket
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
-            unless on (etcd_cluster) (
-              sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[10m])) == 0
-                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
+            unless on (${cluster_labels}) (
+              sum by (${cluster_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[10m])) == 0
+                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
             )
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -840,24 +795,23 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last 6 hours
             (budget ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Compacting a large database can stall writes for four seconds every five minutes. No write fails and no endpoint changes state, but
       ## clients are still affected.
-      - alert: EtcdWriteLatencyBudgetBurn # page
+      - alert: EtcdWriteLatencyBudgetBurn
+        role: page
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio5m > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
-            unless on (etcd_cluster) (
-              max by (etcd_cluster) (
-                increase(etcd_probe_cluster_put_excess_seconds_count[90s])
-                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[90s])
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:ratio5m > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
+            unless on (${cluster_labels}) (
+              max by (${cluster_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_count{${probe_selector}}[${range_90s}])
+                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}[${range_90s}])
               ) < 0.5
-                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
+                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
             )
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -866,22 +820,21 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last hour took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdWriteLatencyBudgetBurn # ticket
+      - alert: EtcdWriteLatencyBudgetBurn
+        role: ticket
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:ratio30m > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
-            and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
-            unless on (etcd_cluster) (
-              max by (etcd_cluster) (
-                increase(etcd_probe_cluster_put_excess_seconds_count[10m])
-                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[10m])
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:ratio30m > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
+            and on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
+            unless on (${cluster_labels}) (
+              max by (${cluster_labels}) (
+                increase(etcd_probe_cluster_put_excess_seconds_count{${probe_selector}}[10m])
+                  - ignoring (le) increase(etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}[10m])
               ) < 0.5
-                unless on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
+                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
             )
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -890,7 +843,6 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-upkeep
     rules:
@@ -902,13 +854,13 @@ groups:
       ## size, barely changes on defragmentation. One sample per hour from any exporter is enough.
       - record: etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day
         expr: |-
-          deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) * 86400
-            and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
-      - alert: EtcdDatabaseFillingUp # page
+          deriv(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[7d:1h]) * 86400
+            and on (${cluster_labels}) count_over_time(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[7d:1h]) > 120
+      - alert: EtcdDatabaseFillingUp
+        role: page
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) ${join_upkeep_member}) > ${EtcdDatabaseFillingUp.page}
+          max by (${alert_labels}) ((etcd_probe_member_db_size_bytes{${probe_selector}} / (etcd_probe_member_db_quota_bytes{${probe_selector}} > 0)) ${join_upkeep_member}) > ${EtcdDatabaseFillingUp.page}
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -916,20 +868,19 @@ groups:
           description: >-
             ${endpoint}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The 15m window suppresses the alert once the growth has stopped.
-      - alert: EtcdDatabaseFillingUp # ticket
+      - alert: EtcdDatabaseFillingUp
+        role: ticket
         expr: |-
           max by (${alert_labels}) (
             (
-              ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
+              ((etcd_probe_member_db_quota_bytes{${probe_selector}} > 0) - etcd_probe_member_db_size_bytes{${probe_selector}}) / (deriv(etcd_probe_member_db_size_bytes{${probe_selector}}[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
                 and on (${series_labels})
-                  ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
+                  ((etcd_probe_member_db_quota_bytes{${probe_selector}} > 0) - etcd_probe_member_db_size_bytes{${probe_selector}}) / (deriv(etcd_probe_member_db_size_bytes{${probe_selector}}[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
             ) ${join_upkeep_member}
           )
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -937,19 +888,17 @@ groups:
           description: >-
             ${endpoint}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
       - alert: EtcdDatabaseGrowing
         expr: |-
           (
-            min by (etcd_cluster) (last_over_time(etcd_probe_member_db_quota_bytes[15m]) > 0)
-              - max by (etcd_cluster) (last_over_time(etcd_probe_member_db_size_in_use_bytes[15m])) > 0
-          ) / (max by (etcd_cluster) (etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day) > 0) * 86400 < ${EtcdDatabaseGrowing.within}
-            and on (etcd_cluster) deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[1d:1h]) * 86400 * 4
-              > max by (etcd_cluster) (etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day)
+            min by (${cluster_labels}) (last_over_time(etcd_probe_member_db_quota_bytes{${probe_selector}}[15m]) > 0)
+              - max by (${cluster_labels}) (last_over_time(etcd_probe_member_db_size_in_use_bytes{${probe_selector}}[15m])) > 0
+          ) / (max by (${cluster_labels}) (etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day) > 0) * 86400 < ${EtcdDatabaseGrowing.within}
+            and on (${cluster_labels}) deriv(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[1d:1h]) * 86400 * 4
+              > max by (${cluster_labels}) (etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day)
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -958,13 +907,11 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's
             growth rate.
             Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWatchStarved
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) ${join_upkeep_member})
+          max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds{${probe_selector}} >= 0.5) ${join_upkeep_member})
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -972,18 +919,16 @@ groups:
           description: >-
             ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLearnerLagging
         expr: |-
-          max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
-            max by (${alert_labels}) ((etcd_probe_member_raft_applied_index and on (${series_labels}) etcd_probe_member_is_learner == 1) ${join_upkeep_member})
+          max by (${cluster_labels}) (etcd_probe_member_raft_applied_index{${probe_selector}}) - on (${cluster_labels}) group_right
+            max by (${alert_labels}) ((etcd_probe_member_raft_applied_index{${probe_selector}} and on (${series_labels}) etcd_probe_member_is_learner{${probe_selector}} == 1) ${join_upkeep_member})
             > ${EtcdLearnerLagging.more_than}
             or max by (${alert_labels}) (
-              (etcd_probe_member_is_learner == 1 and on (${series_labels}) etcd_probe_member_is_learner offset 45m == 1) ${join_upkeep_member}
+              (etcd_probe_member_is_learner{${probe_selector}} == 1 and on (${series_labels}) etcd_probe_member_is_learner{${probe_selector}} offset 45m == 1) ${join_upkeep_member}
             )
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -992,29 +937,28 @@ groups:
             ${endpoint} {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries behind (threshold
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
             Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## The thresholds also consider the remaining fraction of the lifetime. A one-year certificate opens a ticket a month before it expires. A
       ## short-lived one (Vault, step-ca) alerts only when its renewal is overdue. For a CA, only the expiry time is known.
-      - alert: EtcdCertificateExpiring # page
+      - alert: EtcdCertificateExpiring
+        role: page
         expr: |-
-          min by (${alert_labels}, side) (
+          min by (${alert_labels, side}) (
             (
-              (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.page}
-                and (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - time())
-                  / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < ${EtcdCertificateExpiring.page_share}
-                or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.page}
-                  and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
+              (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}} > 0) - time() < ${EtcdCertificateExpiring.page}
+                and (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}} - time())
+                  / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}} - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds{${probe_selector}}) < ${EtcdCertificateExpiring.page_share}
+                or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds{${probe_selector}} > 0) - time() < ${EtcdCertificateExpiring.page}
+                  and etcd_probe_tls_peer_chain_not_after_timestamp_seconds{${probe_selector}} < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}}
             ) ${join_upkeep_member}
               ${unless_certificate_outdated}
           )
-            or min by (etcd_cluster) (
-              (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.page}
-                and (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds - time())
-                  / (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds - etcd_probe_exporter_client_certificate_not_before_timestamp_seconds) < ${EtcdCertificateExpiring.page_share}
+            or min by (${cluster_labels}) (
+              (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} > 0) - time() < ${EtcdCertificateExpiring.page}
+                and (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} - time())
+                  / (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} - etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{${probe_selector}}) < ${EtcdCertificateExpiring.page_share}
             )
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
         annotations:
@@ -1024,27 +968,26 @@ groups:
             chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires in
             {{ $value | humanizeDuration }}. New TLS connections will then fail.
             Do now: Renew the expiring certificate, as the runbook describes for your platform.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdCertificateExpiring # ticket
+      - alert: EtcdCertificateExpiring
+        role: ticket
         expr: |-
-          min by (${alert_labels}, side) (
+          min by (${alert_labels, side}) (
             (
-              (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.ticket}
-                and (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - time())
-                  / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < ${EtcdCertificateExpiring.ticket_share}
-                or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.ticket}
-                  and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
+              (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}} > 0) - time() < ${EtcdCertificateExpiring.ticket}
+                and (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}} - time())
+                  / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}} - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds{${probe_selector}}) < ${EtcdCertificateExpiring.ticket_share}
+                or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds{${probe_selector}} > 0) - time() < ${EtcdCertificateExpiring.ticket}
+                  and etcd_probe_tls_peer_chain_not_after_timestamp_seconds{${probe_selector}} < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}}
             ) ${join_upkeep_member}
               ${unless_certificate_outdated}
           )
-            or min by (etcd_cluster) (
-              (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.ticket}
-                and (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds - time())
-                  / (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds - etcd_probe_exporter_client_certificate_not_before_timestamp_seconds) < ${EtcdCertificateExpiring.ticket_share}
+            or min by (${cluster_labels}) (
+              (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} > 0) - time() < ${EtcdCertificateExpiring.ticket}
+                and (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} - time())
+                  / (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} - etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{${probe_selector}}) < ${EtcdCertificateExpiring.ticket_share}
             )
         for: 1h
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -1054,18 +997,16 @@ groups:
             chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires in
             {{ $value | humanizeDuration }}.
             Do now: Renew the expiring certificate, as the runbook describes for your platform.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
       ## on every node.
       # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
       - alert: EtcdBackupOld
         expr: |-
-          time() - max by (etcd_cluster, pattern) (etcd_probe_backup_newest_timestamp_seconds > 0) > ${EtcdBackupOld.older_than}
-            or max by (etcd_cluster, pattern) (etcd_probe_backup_files) + 1 == 1
-            or max by (etcd_cluster, pattern) (etcd_probe_backup_listed) == 0
+          time() - max by (${cluster_labels, pattern}) (etcd_probe_backup_newest_timestamp_seconds{${probe_selector}} > 0) > ${EtcdBackupOld.older_than}
+            or max by (${cluster_labels, pattern}) (etcd_probe_backup_files{${probe_selector}}) + 1 == 1
+            or max by (${cluster_labels, pattern}) (etcd_probe_backup_listed{${probe_selector}}) == 0
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -1075,14 +1016,12 @@ groups:
             {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches {{ $labels.pattern }}{{ else }}the
             exporter cannot list {{ $labels.pattern }}{{ end }}.
             Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdBackupSmall
         expr: |-
-          max by (etcd_cluster, pattern) (etcd_probe_backup_newest_size_bytes > 0)
-            / max by (etcd_cluster, pattern) (etcd_probe_backup_usual_size_bytes > 0) < ${EtcdBackupSmall.less_than}
+          max by (${cluster_labels, pattern}) (etcd_probe_backup_newest_size_bytes{${probe_selector}} > 0)
+            / max by (${cluster_labels, pattern}) (etcd_probe_backup_usual_size_bytes{${probe_selector}} > 0) < ${EtcdBackupSmall.less_than}
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
@@ -1091,5 +1030,4 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the newest backup matching {{ $labels.pattern }} is {{ $value | humanizePercentage }} of the
             usual size.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}

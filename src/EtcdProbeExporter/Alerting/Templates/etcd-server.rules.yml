@@ -8,20 +8,20 @@
 # A critical latency alert also needs a slow observation in the last 90s. That is longer than a minute, so a disk that stalls every minute
 # pages, and shorter than the "for" duration, so a single stall does not. A range without observations proves nothing, because the disk may hang.
 # If 90s hold fewer than two scrapes, the last two are used.
-## That range is written with two units, because only ranges with one unit grow with scrape_interval.
+## That range is a literal [1m30s], because it must not grow with scrape_interval.
 groups:
   - name: etcd-server
     rules:
-      - alert: EtcdWalFsyncSlow # ticket
+      - alert: EtcdWalFsyncSlow
+        role: ticket
         expr: |-
-          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdWalFsyncSlow.ticket}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) / 0.001)) >= ${EtcdWalFsyncSlow.ticket}
             or clamp_max(
-              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.ticket}
-                and rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > ${EtcdWalFsyncSlow.ticket},
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.ticket}
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdWalFsyncSlow.ticket},
               ${EtcdWalFsyncSlow.ticket}
             )
         for: 10m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -31,21 +31,20 @@ groups:
             ${member}: p99 WAL fsync latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdWalFsyncSlow.ticket}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdWalFsyncSlow # page
+      - alert: EtcdWalFsyncSlow
+        role: page
         expr: |-
-          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdWalFsyncSlow.page}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) / 0.001)) >= ${EtcdWalFsyncSlow.page}
             unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
-              rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])
+              rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])
             ) / 0.001)) < ${EtcdWalFsyncSlow.page}
             or clamp_max(
-              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > ${EtcdWalFsyncSlow.page}
-                and rate(etcd_disk_wal_fsync_duration_seconds_sum[90s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[90s]) > ${EtcdWalFsyncSlow.page},
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
+                and rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_90s}]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_90s}]) > ${EtcdWalFsyncSlow.page},
               ${EtcdWalFsyncSlow.page}
             )
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
           node: '${node}'
@@ -55,18 +54,17 @@ groups:
             ${member}: p99 WAL fsync latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdWalFsyncSlow.page}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdBackendCommitSlow # ticket
+      - alert: EtcdBackendCommitSlow
+        role: ticket
         expr: |-
-          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdBackendCommitSlow.ticket}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) / 0.001)) >= ${EtcdBackendCommitSlow.ticket}
             or clamp_max(
-              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.ticket}
-                and rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > ${EtcdBackendCommitSlow.ticket},
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.ticket}
+                and rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdBackendCommitSlow.ticket},
               ${EtcdBackendCommitSlow.ticket}
             )
         for: 10m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -76,21 +74,20 @@ groups:
             ${member}: p99 backend commit latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdBackendCommitSlow.ticket}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdBackendCommitSlow # page
+      - alert: EtcdBackendCommitSlow
+        role: page
         expr: |-
-          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) / 0.001)) >= ${EtcdBackendCommitSlow.page}
+          0.001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) / 0.001)) >= ${EtcdBackendCommitSlow.page}
             unless 0.001 * 2 ^ floor(log2(histogram_quantile(0.9999,
-              rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])
+              rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])
             ) / 0.001)) < ${EtcdBackendCommitSlow.page}
             or clamp_max(
-              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > ${EtcdBackendCommitSlow.page}
-                and rate(etcd_disk_backend_commit_duration_seconds_sum[90s]) / rate(etcd_disk_backend_commit_duration_seconds_count[90s]) > ${EtcdBackendCommitSlow.page},
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
+                and rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_90s}]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_90s}]) > ${EtcdBackendCommitSlow.page},
               ${EtcdBackendCommitSlow.page}
             )
         for: 2m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
           node: '${node}'
@@ -100,20 +97,19 @@ groups:
             ${member}: p99 backend commit latency is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdBackendCommitSlow.page}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## The member must have had a leader for the whole range. After a partition heals, it sees the leader a few seconds before entries arrive.
       # Two cases without fsyncs are excluded. With --unsafe-no-fsync, the member keeps committing proposals. If the exporter reports that the
       # member receives no entries or is blocked on its log output, EtcdEndpointWriteStalled fires instead.
-      - alert: EtcdDiskStalled # fsyncs
+      - alert: EtcdDiskStalled
+        role: fsyncs
         expr: |-
-          increase(etcd_disk_wal_fsync_duration_seconds_count[2m]) == 0
-            and on (job, cluster, etcd_cluster) max by (job, cluster, etcd_cluster) (delta(etcd_server_proposals_committed_total[2m])) > 0
-            and on (job, instance, etcd_member) min_over_time(etcd_server_has_leader[2m]) == 1
-            unless on (job, instance, etcd_member) delta(etcd_server_proposals_committed_total[2m]) > 0
-            unless on (etcd_cluster, etcd_endpoint) last_over_time(etcd_probe_endpoint_cause_info{cause=~"entries_lost|log_unread"}[2m])
+          increase(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_2m}]) == 0
+            and on (${job, cluster, cluster_labels}) max by (${job, cluster, cluster_labels}) (delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}])) > 0
+            and on (job, instance, etcd_member) min_over_time(etcd_server_has_leader{${etcd_selector}}[${range_2m}]) == 1
+            unless on (job, instance, etcd_member) delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) > 0
+            unless on (${cluster_labels, etcd_endpoint}) last_over_time(etcd_probe_endpoint_cause_info{${probe_selector},cause=~"entries_lost|log_unread"}[${range_2m}])
         for: 30s
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
           node: '${node}'
@@ -123,14 +119,13 @@ groups:
             ${member} has completed no WAL fsync for ${range_2m} while the cluster keeps committing. A disk write is likely blocked, which
             the latency histograms do not show.
             Do now: Check the disk and the kernel log on the node, and run etcd-probe-exporter check.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
-      - alert: EtcdProbeBucketsMissing # etcd
+      - alert: EtcdProbeBucketsMissing
+        role: etcd
         expr: |-
-          etcd_server_has_leader unless on (job, instance) etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}
+          etcd_server_has_leader{${etcd_selector}} unless on (job, instance) etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -139,15 +134,13 @@ groups:
           description: >-
             ${member} has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
-          increase(etcd_server_heartbeat_send_failures_total[15m]) > ${EtcdHeartbeatsLate.more_than}
-            and increase(etcd_server_heartbeat_send_failures_total[4m]) > 0
+          increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[15m]) > ${EtcdHeartbeatsLate.more_than}
+            and increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[${range_4m}]) > 0
         for: 5m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -156,18 +149,16 @@ groups:
           description: >-
             ${member} sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdPeerNetworkSlow
         expr: |-
-          0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) / 0.0001)) >= ${EtcdPeerNetworkSlow.ticket}
+          0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) / 0.0001)) >= ${EtcdPeerNetworkSlow.ticket}
             or clamp_max(
-              histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > ${EtcdPeerNetworkSlow.ticket}
-                and rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > ${EtcdPeerNetworkSlow.ticket},
+              histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdPeerNetworkSlow.ticket}
+                and rate(etcd_network_peer_round_trip_time_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdPeerNetworkSlow.ticket},
               ${EtcdPeerNetworkSlow.ticket}
             )
         for: 10m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -177,14 +168,12 @@ groups:
             ${member}: p99 RTT to peer {{ $labels.To }} is at least {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
             ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdWatchersSlow
         expr: |-
-          etcd_debugging_mvcc_slow_watcher_total > ${EtcdWatchersSlow.more_than}
-            or etcd_debugging_mvcc_pending_events_total > ${EtcdWatchersSlow.pending_events}
+          etcd_debugging_mvcc_slow_watcher_total{${etcd_selector}} > ${EtcdWatchersSlow.more_than}
+            or etcd_debugging_mvcc_pending_events_total{${etcd_selector}} > ${EtcdWatchersSlow.pending_events}
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -193,16 +182,14 @@ groups:
           description: >-
             ${member} has had slow watchers or pending watch events for ${for} (currently {{ $value | printf "%.0f" }}).
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## reservedInternalFDNum and LimitListener in etcd's server/embed/etcd.go.
       # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
       # etcd_server_has_leader selects the members.
       - alert: EtcdOpenFilesHigh
         expr: |-
-          process_open_fds / (process_max_fds - 150) > ${EtcdOpenFilesHigh.ticket} and etcd_server_has_leader
+          process_open_fds / (process_max_fds - 150) > ${EtcdOpenFilesHigh.ticket} and etcd_server_has_leader{${etcd_selector}}
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -212,14 +199,12 @@ groups:
             ${member} is using {{ $value | humanizePercentage }} of the file descriptors available for client connections. It stops accepting
             new clients at about 100%.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
-          increase(etcd_network_snapshot_send_failures[15m]) > 0
-            or etcd_network_snapshot_send_failures > 0 unless etcd_network_snapshot_send_failures offset 15m
-        keep_firing_for: ${keep_firing_for}
+          increase(etcd_network_snapshot_send_failures{${etcd_selector}}[15m]) > 0
+            or etcd_network_snapshot_send_failures{${etcd_selector}} > 0 unless etcd_network_snapshot_send_failures{${etcd_selector}} offset 15m
         labels:
           severity: warning
           node: '${node}'
@@ -228,15 +213,13 @@ groups:
           description: >-
             ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
       - alert: EtcdDatabaseQuotaLow
         expr: |-
-          last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
-            / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes[5m]) > 0) > ${EtcdDatabaseQuotaLow.ticket}
+          last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}])
+            / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[${range_5m}]) > 0) > ${EtcdDatabaseQuotaLow.ticket}
         for: 10m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -245,16 +228,15 @@ groups:
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Skipped while the probe-based rule applies to the same endpoint.
-      - alert: EtcdDatabaseFillingUp # etcd_page
+      - alert: EtcdDatabaseFillingUp
+        role: etcd_page
         expr: |-
-          last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
-            / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes[5m]) > 0) > ${EtcdDatabaseFillingUp.page}
-            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0) > ${EtcdDatabaseFillingUp.page}
+          last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}])
+            / on (job, instance, etcd_member) group_left max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[${range_5m}]) > 0) > ${EtcdDatabaseFillingUp.page}
+            unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_size_bytes{${probe_selector}} / (etcd_probe_member_db_quota_bytes{${probe_selector}} > 0) > ${EtcdDatabaseFillingUp.page}
         for: 1m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: critical
           node: '${node}'
@@ -263,17 +245,16 @@ groups:
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      - alert: EtcdDatabaseFillingUp # etcd_ticket
+      - alert: EtcdDatabaseFillingUp
+        role: etcd_ticket
         expr: |-
-          (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes)
-            / (deriv(etcd_mvcc_db_total_size_in_bytes[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
-            and (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes)
-              / (deriv(etcd_mvcc_db_total_size_in_bytes[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
-            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_quota_bytes
+          (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes{${etcd_selector}} > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes{${etcd_selector}})
+            / (deriv(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
+            and (max by (job, instance, etcd_member) (etcd_server_quota_backend_bytes{${etcd_selector}} > 0) - on (job, instance, etcd_member) group_right etcd_mvcc_db_total_size_in_bytes{${etcd_selector}})
+              / (deriv(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
+            unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_quota_bytes{${probe_selector}}
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -282,20 +263,19 @@ groups:
           description: >-
             ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
-      - alert: EtcdDatabaseGrowing # etcd
+      - alert: EtcdDatabaseGrowing
+        role: etcd
         expr: |-
           (
-            max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes[15m]) > 0)
-              - on (job, instance, etcd_member) group_right last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes[15m]) > 0
-          ) / (deriv(etcd_mvcc_db_total_size_in_use_in_bytes[7d:1h]) > 0) < ${EtcdDatabaseGrowing.within}
-            and deriv(etcd_mvcc_db_total_size_in_use_in_bytes[1d:1h]) * 4 > deriv(etcd_mvcc_db_total_size_in_use_in_bytes[7d:1h])
-            and count_over_time(etcd_mvcc_db_total_size_in_use_in_bytes[7d:1h]) > 120
-            unless on (etcd_cluster, etcd_endpoint) etcd_probe_member_db_quota_bytes
+            max by (job, instance, etcd_member) (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[15m]) > 0)
+              - on (job, instance, etcd_member) group_right last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[15m]) > 0
+          ) / (deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h]) > 0) < ${EtcdDatabaseGrowing.within}
+            and deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[1d:1h]) * 4 > deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h])
+            and count_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h]) > 120
+            unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_quota_bytes{${probe_selector}}
         for: 15m
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -304,15 +284,13 @@ groups:
           description: >-
             ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
             Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdDatabaseFragmented
         expr: |-
-          (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes[5m]) > 0)
-            / last_over_time(etcd_mvcc_db_total_size_in_bytes[5m]) < ${EtcdDatabaseFragmented.ticket}
-            and last_over_time(etcd_mvcc_db_total_size_in_bytes[5m]) > ${EtcdDatabaseFragmented.at_least}
+          (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[${range_5m}]) > 0)
+            / last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) < ${EtcdDatabaseFragmented.ticket}
+            and last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) > ${EtcdDatabaseFragmented.at_least}
         for: 1h
-        keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
           node: '${node}'
@@ -321,5 +299,4 @@ groups:
           description: >-
             ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
             Do now: ${do_now}
-          runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}

@@ -1,23 +1,28 @@
-# Shared snippets for the ${...} placeholders in the rule templates. The generator also provides these placeholders:
-#   ${KEY}         a value from settings.yml, as a number in expressions and with its unit in descriptions
-#   ${name}        the alert name
-#   ${for}         the rule's "for" duration, in words
-#   ${before_for}  an offset modifier for the rule's "for" duration, or nothing if that is 0s
-#   ${range_5m}    the effective length of a [5m] range, in words (ranges grow with scrape_interval)
-#   ${do_now}      the alert's default step from first-steps.yml
+# Shared snippets for the ${...} placeholders in the rule templates. A YAML list defines a label set. The generator also provides these
+# placeholders, and rejects any other:
+#   ${KEY}                        a value from settings.yml, as a number in expressions and with its unit in descriptions
+#   METRIC{${probe_selector}}     the user's matchers for a metric of the exporter. Further matchers follow a comma: {${probe_selector},a="b"}
+#   METRIC{${etcd_selector}}      the same for a metric of etcd. Recorded series take neither selector.
+#   by (${cluster_labels, kind})  a list of labels and label sets, without duplicates. Use cluster_labels instead of etcd_cluster.
+#   [${range_5m}]                 a range of 5m, or four scrape intervals if that is longer. In descriptions, the same in words.
+#                                 Ranges of 8m or more are long enough for every scrape_interval.
+#   ${name}                       the alert name
+#   ${for}                        the rule's "for" duration, in words
+#   ${before_for}                 an offset modifier for the rule's "for" duration, or nothing if that is 0s
+#   ${do_now}                     the alert's default step from first-steps.yml
 #
 # A description must not advise stopping or restarting a member, because a static text cannot know whether the cluster would keep quorum. Use
 # ${endpoint_first_step} or ${cluster_first_step} for such alerts.
 
 # The labels that identify one exporter's series for a cluster and for an endpoint, and the labels that identify an endpoint alert. Two exporters
 # that probe one endpoint produce one alert. Three sidecars that each probe 127.0.0.1 produce three.
-exporter_labels: job, instance, etcd_cluster
-series_labels: job, instance, etcd_cluster, etcd_endpoint
-alert_labels: etcd_cluster, etcd_endpoint, etcd_member, node
+exporter_labels: [job, instance, cluster_labels]
+series_labels: [job, instance, cluster_labels, etcd_endpoint]
+alert_labels: [cluster_labels, etcd_endpoint, etcd_member, node]
 
 # The labels that identify one set of shards. All releases of the Helm chart share a job, so the Prometheus Operator's namespace and service
-# labels are needed too. The exporter's own series have no etcd_cluster label, but listing it adds the other cluster_labels.
-shard_labels: job, namespace, service, etcd_cluster
+# labels are needed too. The exporter's own series have no etcd_cluster label, but they have the other cluster_labels.
+shard_labels: [job, namespace, service, cluster_labels]
 
 # Arguments for label_replace. The Helm chart overwrites the namespace label of every alert, and a rule fails if two of its alerts end up with
 # the same labels.
@@ -36,43 +41,43 @@ join_upkeep_member: '* on (${series_labels}) group_left (etcd_member, node) etcd
 
 # One series per exporter and endpoint. The node label is the node label of the exporter that runs on the endpoint's host, or else the host
 # itself. For a loopback address or a Unix socket, it is the exporter's node instead, taken from the target's node label or else from its
-# instance label. The lines are indented for use in a rule.
+# instance label.
 member_labels: |-
-  topk by (${series_labels}) (1, max by (job, instance, ${alert_labels}) (
-              label_replace(
-                label_replace(
-                  label_replace(
-                    label_replace(
-                      label_join(
-                        etcd_probe_endpoint_configured
-                          * on (${series_labels}) group_left (member_name)
-                            topk by (${series_labels}) (1, etcd_probe_endpoint_member_info)
-                          or on (${series_labels}) etcd_probe_endpoint_configured,
-                        "seen_from", ";", "node", "instance", "etcd_endpoint"
-                      ),
-                      "etcd_member", "$1", "member_name", "(.+)"
-                    ),
-                    "host", "$1", "etcd_endpoint", ${host}
-                  ) * on (etcd_cluster, host) group_left (node) ${host_nodes},
-                  "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
-                ),
-                "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
-              )
-            ))
+  topk by (${series_labels}) (1, max by (${job, instance, alert_labels}) (
+    label_replace(
+      label_replace(
+        label_replace(
+          label_replace(
+            label_join(
+              etcd_probe_endpoint_configured{${probe_selector}}
+                * on (${series_labels}) group_left (member_name)
+                  topk by (${series_labels}) (1, etcd_probe_endpoint_member_info{${probe_selector}})
+                or on (${series_labels}) etcd_probe_endpoint_configured{${probe_selector}},
+              "seen_from", ";", "node", "instance", "etcd_endpoint"
+            ),
+            "etcd_member", "$1", "member_name", "(.+)"
+          ),
+          "host", "$1", "etcd_endpoint", ${host}
+        ) * on (${cluster_labels, host}) group_left (node) ${host_nodes},
+        "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+      ),
+      "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+    )
+  ))
 
 # Captures the host of an address.
 host: '"\\[?(.+?)\\]?(?::[0-9]+)?"'
 
 # One series per host, with its node label. The name of a node that is down is remembered for six hours.
 host_nodes: |-
-  topk by (etcd_cluster, host) (1, group by (etcd_cluster, host, node) (
-                    label_replace(etcd_probe_cluster_incident_open{node!=""}, "host", "$1", "instance", ${host})
-                      or on (etcd_cluster, host)
-                        label_replace(last_over_time(etcd_probe_cluster_incident_open{node!=""}[6h]), "host", "$1", "instance", ${host})
-                      or on (etcd_cluster, host) label_replace(
-                        label_replace(etcd_probe_endpoint_configured, "host", "$1", "etcd_endpoint", ${host}), "node", "$1", "host", "(.+)"
-                      )
-                  ))
+  topk by (${cluster_labels, host}) (1, group by (${cluster_labels, host, node}) (
+          label_replace(etcd_probe_cluster_incident_open{${probe_selector},node!=""}, "host", "$1", "instance", ${host})
+            or on (${cluster_labels, host})
+              label_replace(last_over_time(etcd_probe_cluster_incident_open{${probe_selector},node!=""}[6h]), "host", "$1", "instance", ${host})
+            or on (${cluster_labels, host}) label_replace(
+              label_replace(etcd_probe_endpoint_configured{${probe_selector}}, "host", "$1", "etcd_endpoint", ${host}), "node", "$1", "host", "(.+)"
+            )
+        ))
 
 # Adds the cluster_id label to an exporter's series, and drops the series of an exporter whose cluster is not identified.
 join_cluster_id: '* on (${exporter_labels}) group_left (cluster_id) instance:etcd_probe_cluster_id:info'
@@ -81,27 +86,27 @@ join_cluster_id: '* on (${exporter_labels}) group_left (cluster_id) instance:etc
 join_member_id: '* on (${series_labels}) group_left (cluster_id, member_id) instance:etcd_probe_member_id:info'
 
 # Drops an exporter's cluster series if an operation works for another exporter of the same cluster: (${vouched_for}{operation="put"}).
-# EtcdClusterWritesFailing explains the offsets. For the etcd-probe-cluster group. The lines are indented for use in a rule.
+# EtcdClusterWritesFailing explains the offsets. For the etcd-probe-cluster group.
 vouched_for: |-
   instance:etcd_probe_cluster_id:info
-                  and on (${exporter_labels}) (
-                    instance:etcd_probe_cluster_failing:timestamp ${before_for}
-                      or instance:etcd_probe_cluster_id:info and on (etcd_cluster)
-                        (instance:etcd_probe_cluster_failing:timestamp ${before_for} unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
-                  )
-                  and on (etcd_cluster, cluster_id) cluster_id:etcd_probe_cluster_success:fresh
+        and on (${exporter_labels}) (
+          instance:etcd_probe_cluster_failing:timestamp ${before_for}
+            or instance:etcd_probe_cluster_id:info and on (${cluster_labels})
+              (instance:etcd_probe_cluster_failing:timestamp ${before_for} unless instance:etcd_probe_cluster_failing:timestamp offset 2m)
+        )
+        and on (${cluster_labels, cluster_id}) cluster_id:etcd_probe_cluster_success:fresh
 
 # Drops an endpoint's series if an operation on the same member works for another exporter: ${unless_working}{operation="put"}. For the
 # etcd-probe-endpoint group.
 unless_working: unless on (${series_labels}) instance:etcd_probe_failure_isolated:info
 
 # An exporter keeps reporting the last certificate that it saw. This drops that certificate if the exporter can no longer connect while another
-# exporter can, because the certificate may have been renewed since. The lines are indented for use in a rule.
+# exporter can, because the certificate may have been renewed since.
 unless_certificate_outdated: |-
   unless on (${series_labels}) (
-                  (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) ${join_upkeep_member}
-                    and on (${alert_labels}) (etcd_probe_endpoint_state{state=~"healthy|slow"} == 1) ${join_upkeep_member}
-                )
+        (etcd_probe_endpoint_state{${probe_selector},state=~"unreachable|unresponsive"} == 1) ${join_upkeep_member}
+          and on (${alert_labels}) (etcd_probe_endpoint_state{${probe_selector},state=~"healthy|slow"} == 1) ${join_upkeep_member}
+      )
 
 # The subject of a description about an endpoint.
 endpoint: >-
@@ -110,16 +115,16 @@ endpoint: >-
 
 # Restricts a query in a description to the alert's endpoint: printf "... ${this_endpoint}" ${this_endpoint_args}. The node is needed because
 # sidecars share the same loopback address.
-this_endpoint: 'and on (${series_labels}) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}'
+this_endpoint: 'and on (job, instance, etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}'
 this_endpoint_args: $labels.etcd_cluster $labels.etcd_endpoint $labels.node
 
 # The first step that the exporter recommends. The series is absent with older exporters and after recovery, so there is a read-only fallback.
 # An exporter that is cut off misdiagnoses healthy members, so its advice is not used.
 endpoint_first_step: >-
-  {{ range printf "topk(1, etcd_probe_endpoint_cause_info ${this_endpoint}
+  {{ range printf "topk(1, etcd_probe_endpoint_cause_info{${probe_selector}} ${this_endpoint}
   ${unless_advice_isolated})" ${this_endpoint_args} | query }}${first_step_or_fallback}
 cluster_first_step: >-
-  {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q}
+  {{ range printf "topk(1, etcd_probe_cluster_cause_info{${probe_selector},etcd_cluster=%q}
   ${unless_advice_isolated})" $labels.etcd_cluster | query }}${first_step_or_fallback}
 unless_advice_isolated: unless on (job, instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info
 first_step_or_fallback: '{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}'
@@ -136,8 +141,8 @@ member: >-
 # is a Grafana path.
 # exporter_url opens a range action, so it must be followed by {{ else }} ... {{ end }}.
 exporter_url: >-
-  {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
-  etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
+  {{ range printf "topk(1, etcd_probe_cluster_incident_open{${probe_selector},etcd_cluster=~%[1]q,node!=%[2]q} + 2 or
+  etcd_probe_cluster_incident_open{${probe_selector},etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
   }}http://{{ .Labels.instance }}/
 default_runbook_url: >-
   ${exporter_url}runbooks/${name}{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter runbook
@@ -146,8 +151,8 @@ default_runbook_url: >-
 # The lowest bucket bound of the disk probe's histogram that is not below the threshold.
 disk_probe_bound: |-
   scalar(
-                  vector(0.001) >= ${EtcdWalFsyncSlow.ticket} or vector(0.005) >= ${EtcdWalFsyncSlow.ticket} or vector(0.01) >= ${EtcdWalFsyncSlow.ticket}
-                    or vector(0.025) >= ${EtcdWalFsyncSlow.ticket} or vector(0.05) >= ${EtcdWalFsyncSlow.ticket} or vector(0.1) >= ${EtcdWalFsyncSlow.ticket}
-                    or vector(0.25) >= ${EtcdWalFsyncSlow.ticket} or vector(0.5) >= ${EtcdWalFsyncSlow.ticket} or vector(1) >= ${EtcdWalFsyncSlow.ticket}
-                    or vector(2.5) >= ${EtcdWalFsyncSlow.ticket} or vector(5)
-                )
+        vector(0.001) >= ${EtcdWalFsyncSlow.ticket} or vector(0.005) >= ${EtcdWalFsyncSlow.ticket} or vector(0.01) >= ${EtcdWalFsyncSlow.ticket}
+          or vector(0.025) >= ${EtcdWalFsyncSlow.ticket} or vector(0.05) >= ${EtcdWalFsyncSlow.ticket} or vector(0.1) >= ${EtcdWalFsyncSlow.ticket}
+          or vector(0.25) >= ${EtcdWalFsyncSlow.ticket} or vector(0.5) >= ${EtcdWalFsyncSlow.ticket} or vector(1) >= ${EtcdWalFsyncSlow.ticket}
+          or vector(2.5) >= ${EtcdWalFsyncSlow.ticket} or vector(5)
+      )

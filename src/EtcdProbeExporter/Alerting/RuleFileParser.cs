@@ -1,0 +1,88 @@
+using EtcdProbeExporter.Common;
+using YamlDotNet.RepresentationModel;
+
+namespace EtcdProbeExporter.Alerting;
+
+/// <summary>Parses a rule template. An invalid template causes a <see cref="FormatException"/>.</summary>
+internal sealed class RuleFileParser(string fileName, string template)
+{
+    /// <summary>The source of the comments, which the YAML model does not keep.</summary>
+    private readonly string[] _lines = template.Split('\n');
+
+    public RuleFile Parse()
+    {
+        var yaml = new YamlStream();
+        yaml.Load(new StringReader(template));
+        var root = ReadMapping(yaml.Documents[0].RootNode, ["groups"]);
+        return new RuleFile(fileName, ReadComment(root), [.. ((YamlSequenceNode)root["groups"]).Select(ParseGroup)]);
+    }
+
+    private RuleGroup ParseGroup(YamlNode node)
+    {
+        var group = ReadMapping(node, ["name", "rules"]);
+        var rules = ((YamlSequenceNode)group["rules"]).Select(rule => Find(rule, "alert") is null ? ParseRecord(rule) : ParseAlert(rule));
+        return new RuleGroup(group["name"].ToString(), ReadComment(group), [.. rules]);
+    }
+
+    private Rule ParseRecord(YamlNode node)
+    {
+        var rule = ReadMapping(node, ["record", "expr"]);
+        var name = rule["record"].ToString();
+        return new Rule
+        {
+            Name = name,
+            Comment = ReadComment(rule),
+            Expression = new RuleTextParser(name).ParseExpression(rule["expr"].ToString()),
+        };
+    }
+
+    private Alert ParseAlert(YamlNode node)
+    {
+        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for");
+        var labels = ReadMapping(rule["labels"], ["severity"], "node");
+        var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
+        var (name, role, forDuration) = (rule["alert"].ToString(), Find(rule, "role") ?? "", Find(rule, "for"));
+        var (description, dashboardPath) = (annotations["description"].ToString(), annotations["dashboard_url"].ToString());
+        var nodeLabel = Find(labels, "node");
+        var parser = new RuleTextParser(
+            name,
+            forDuration is null ? null : Alert.GetSettingKey(name, role, "for"),
+            RunbookSteps.ForAlert(name).GetDescriptionTemplate(hasNodeLabel: nodeLabel is not null));
+        return new Alert
+        {
+            Name = name,
+            Role = role,
+            Comment = ReadComment(rule),
+            Expression = parser.ParseExpression(rule["expr"].ToString()),
+            DefaultFor = forDuration,
+            Severity = EnumLabels.Find<Severity>(labels["severity"].ToString()) ?? throw CreateError(labels, "invalid severity"),
+            NodeLabel = nodeLabel is null ? null : parser.ParseAnnotation(nodeLabel),
+            Summary = annotations["summary"].ToString(),
+            Description = parser.ParseAnnotation(description),
+            DescribesDefaultStep = description.Contains("${do_now}", StringComparison.Ordinal),
+            DashboardPath = dashboardPath,
+            DefaultRunbookUrl = parser.ParseAnnotation("${default_runbook_url}"),
+            DefaultDashboardUrl = parser.ParseAnnotation("${exporter_url}{{ else }}" + dashboardPath + "{{ end }}"),
+        };
+    }
+
+    /// <summary>Rejects unknown keys, because they would be missing from the generated rules without any notice.</summary>
+    private YamlMappingNode ReadMapping(YamlNode node, string[] required, params string[] optional)
+    {
+        var mapping = (YamlMappingNode)node;
+        var keys = mapping.Select(entry => entry.Key.ToString()).ToList();
+        return keys.Except([.. required, .. optional]).FirstOrDefault() is { } unknown ? throw CreateError(node, $"unknown key {unknown}")
+            : required.Except(keys).FirstOrDefault() is { } missing ? throw CreateError(node, $"missing key {missing}")
+            : mapping;
+    }
+
+    /// <summary>Returns the comment lines above a mapping, except those that start with <c>##</c>.</summary>
+    private string ReadComment(YamlMappingNode mapping) => string.Concat(
+        _lines.Take((int)mapping.Children[0].Key.Start.Line - 1).Reverse().TakeWhile(line => line.TrimStart().StartsWith('#')).Reverse()
+            .Where(line => !line.TrimStart().StartsWith("##", StringComparison.Ordinal)).Select(line => line + "\n"));
+
+    private FormatException CreateError(YamlNode node, string problem) => new($"{fileName}:{node.Start.Line}: {problem}");
+
+    private static string? Find(YamlNode mapping, string key) =>
+        ((YamlMappingNode)mapping).Children.TryGetValue(key, out var value) ? value.ToString() : null;
+}
