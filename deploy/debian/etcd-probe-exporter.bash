@@ -1,4 +1,4 @@
-# Bash completion, generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
+# Bash completion, generated from --help. To regenerate: ./eng/generate.sh
 # shellcheck shell=bash
 _etcd_probe_exporter() {
   local command='' word words

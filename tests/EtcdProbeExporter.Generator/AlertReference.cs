@@ -3,24 +3,12 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Common;
 
-namespace EtcdProbeExporter.Tests.Alerting;
+namespace EtcdProbeExporter.Generator;
 
-/// <summary>docs/rules.md is generated from the alert catalog. Run with UPDATE_REFERENCE=1 to regenerate it.</summary>
-public sealed class RulesReferenceTests
+/// <summary>Generates docs/rules.md from the parsed rule templates.</summary>
+internal static class AlertReference
 {
-    [Fact]
-    public void Alert_reference_is_up_to_date()
-    {
-        var path = Path.Combine(Repository.Root, "docs/rules.md");
-        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
-        {
-            File.WriteAllText(path, GenerateReference());
-        }
-
-        File.ReadAllText(path).Should().Be(GenerateReference(), "UPDATE_REFERENCE=1 regenerates it");
-    }
-
-    private static string GenerateReference()
+    public static string Generate()
     {
         var text = new StringBuilder(
             """
@@ -35,7 +23,7 @@ public sealed class RulesReferenceTests
             Some alerts have several rules, such as a critical rule (`page`) and a warning rule (`ticket`), or one based on probes and one
             based on etcd's own metrics. Their settings have a prefix that identifies the rule, as in `EtcdWalFsyncSlow.page_for`.
 
-            This page is generated from `src/EtcdProbeExporter/Alerting/Templates` by `UPDATE_REFERENCE=1 dotnet test --filter RulesReference`.
+            This page is generated from `src/EtcdProbeExporter/Alerting/Templates` by `./eng/generate.sh`.
 
             ## Alerts
 

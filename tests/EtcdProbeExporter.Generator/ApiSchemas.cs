@@ -8,12 +8,10 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 
-namespace EtcdProbeExporter.Tests.Reports;
+namespace EtcdProbeExporter.Generator;
 
-/// <summary>
-/// Verifies that docs/*.schema.json, which API clients rely on, match the serialized types. Set UPDATE_REFERENCE=1 to regenerate them.
-/// </summary>
-public sealed class StatusSchemaTests
+/// <summary>Generates docs/*.schema.json, which API clients rely on, from the serialized types.</summary>
+internal static class ApiSchemas
 {
     private static readonly Dictionary<string, (string Title, Type Type, JsonSerializerOptions Options)> Documents = new()
     {
@@ -49,28 +47,9 @@ public sealed class StatusSchemaTests
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    [Theory]
-    [InlineData("status")]
-    [InlineData("incidents")]
-    [InlineData("events")]
-    public void Documented_schema_matches_the_serialized_types(string document)
-    {
-        var path = Path.Combine(Repository.Root, "docs", $"{document}.schema.json");
-        var schema = GenerateSchema(document).ToJsonString(OutputOptions) + "\n";
-        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
-        {
-            File.WriteAllText(path, schema);
-        }
+    public static IEnumerable<string> Names => Documents.Keys;
 
-        File.ReadAllText(path).Should().Be(schema);
-    }
-
-    [Theory]
-    [InlineData("status")]
-    [InlineData("incidents")]
-    [InlineData("events")]
-    public void Every_schema_property_has_a_description(string document) =>
-        GetProperties(GenerateSchema(document)).Where(p => p.Schema["description"] is null).Select(p => p.Name).Should().BeEmpty();
+    public static string Generate(string document) => GenerateSchema(document).ToJsonString(OutputOptions) + "\n";
 
     private static JsonObject GenerateSchema(string document)
     {
@@ -151,13 +130,4 @@ public sealed class StatusSchemaTests
 
     private static string? GetDescription(ICustomAttributeProvider? provider) =>
         provider?.GetCustomAttributes(typeof(DescriptionAttribute), false).Cast<DescriptionAttribute>().SingleOrDefault()?.Description;
-
-    private static IEnumerable<(string Name, JsonObject Schema)> GetProperties(JsonNode? node) => node switch
-    {
-        JsonObject o =>
-            (o["properties"] is JsonObject declared ? declared.Select(p => (p.Key, p.Value!.AsObject())) : [])
-            .Concat(o.SelectMany(p => GetProperties(p.Value))),
-        JsonArray a => a.SelectMany(GetProperties),
-        _ => [],
-    };
 }

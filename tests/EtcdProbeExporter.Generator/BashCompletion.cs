@@ -3,26 +3,20 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Runbooks;
 
-namespace EtcdProbeExporter.Tests.Cli;
+namespace EtcdProbeExporter.Generator;
 
-/// <summary>
-/// Verifies that the Bash completion offers the flags in each subcommand's help. Run with UPDATE_REFERENCE=1 to regenerate it.
-/// </summary>
-public sealed partial class CompletionReferenceTests
+/// <summary>Generates the Bash completion, which offers the flags in each subcommand's help.</summary>
+internal static partial class BashCompletion
 {
     private static readonly Command Root = new ParsedCommandLine([]).Root;
 
-    [Fact]
-    public void Bash_completion_matches_the_help_text() =>
-        ReferenceFile.ShouldBe("deploy/debian/etcd-probe-exporter.bash", GenerateScript());
-
-    private static string GenerateScript()
+    public static string Generate()
     {
         var commands = Root.Subcommands.Select(command => command.Name).ToList();
         var flags = GetFlags(Root).ToList();
         var cases = Root.Subcommands.Select(command => $"    {command.Name}) words=\"{string.Join(' ', GetCompletions(command))}\" ;;\n");
         return $$"""
-            # Bash completion, generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
+            # Bash completion, generated from --help. To regenerate: ./eng/generate.sh
             # shellcheck shell=bash
             _etcd_probe_exporter() {
               local command='' word words

@@ -1,36 +1,25 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Causes;
+namespace EtcdProbeExporter.Generator;
 
-/// <summary>docs/causes.md is generated from the cause definitions. Run with UPDATE_REFERENCE=1 to regenerate it.</summary>
-public sealed class CauseReferenceTests
+/// <summary>Generates docs/causes.md from the cause definitions.</summary>
+internal static class CauseReference
 {
-    [Fact]
-    public void Cause_reference_is_up_to_date()
-    {
-        var path = Path.Combine(Repository.Root, "docs/causes.md");
-        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
-        {
-            File.WriteAllText(path, GenerateReference());
-        }
-
-        File.ReadAllText(path).Should().Be(GenerateReference(), "UPDATE_REFERENCE=1 regenerates it");
-    }
-
-    private static string GenerateReference()
+    public static string Generate()
     {
         var causes = EndpointCauses.All.DistinctBy(cause => cause.Name).OrderBy(cause => cause.Name, StringComparer.Ordinal)
             .ToLookup(cause => cause.RequiredEvidence.Length > 0);
         var observed = causes[false].Select(cause => $"| `{cause.Name}` | The endpoint {cause.PresentTense}. |");
         var cluster = ClusterCauses.All.Select(cause => $"| `{cause.Name}` | The cluster {cause.PresentTense}. | {FormatAction(cause)} |");
+        var latent = typeof(LatentCauses).GetFields().Select(field => (Cause)field.GetValue(null)!);
         return $"""
             # Cause reference
 
             This page lists the values of the `cause` label of `etcd_probe_endpoint_cause_info` and `etcd_probe_cluster_cause_info`. The
             cluster's label can have any of them: it is the cause of the [first step](operating.md#first-steps).
 
-            It is generated from `src/EtcdProbeExporter/Diagnostics/Causes` by `UPDATE_REFERENCE=1 dotnet test --filter CauseReference`.
+            It is generated from `src/EtcdProbeExporter/Diagnostics/Causes` by `./eng/generate.sh`.
 
             ## Causes with evidence
 
@@ -61,7 +50,7 @@ public sealed class CauseReferenceTests
 
             | Cause | Required evidence | First step |
             |---|---|---|
-            {FormatRows(CauseDefinitionTests.Latent)}
+            {FormatRows(latent)}
 
             ## Cause not determined
 

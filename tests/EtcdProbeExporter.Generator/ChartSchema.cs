@@ -2,22 +2,25 @@ using System.Text.Json.Nodes;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Settings;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.Generator;
 
 /// <summary>Generates the definitions in the chart's values.schema.json that describe the exporter's own settings.</summary>
 internal static class ChartSchema
 {
     /// <summary>The line at which the generated definitions start. They extend to the end of the file.</summary>
-    public const string Marker = """    "config": {""";
+    private const string Marker = """    "config": {""";
 
-    public static JsonObject Generate()
+    public static string Update(string schema) =>
+        schema[..schema.LastIndexOf("\n" + Marker, StringComparison.Ordinal)] + ChartJson.Format(Generate(), "  ")[1..] + "\n}\n";
+
+    private static JsonObject Generate()
     {
         var cluster = DescribeSection(SettingCatalog.PerCluster);
         var probe = cluster["properties"]!["probe"]!.DeepClone();
         cluster["properties"]!["probe"] = new JsonObject { ["$ref"] = "#/definitions/probe" };
         var config = DescribeSection(SettingCatalog.Global);
         config["properties"]![ConfigurationFile.ClustersKey] = new JsonObject { ["type"] = "array", ["minItems"] = 1, ["items"] = cluster };
-        config.Insert(0, "$comment", "This and the following definitions are generated from the exporter's settings (UPDATE_REFERENCE=1).");
+        config.Insert(0, "$comment", "This and the following definitions are generated from the exporter's settings by eng/generate.sh.");
         var tls = TlsServerConfiguration.Keys.Where(key => !key.StartsWith("curve_preferences", StringComparison.Ordinal)) // Rejected.
             .Select(key => (key.TrimEnd('[', ']'), Typed(key.EndsWith(']') ? ["array"] : ["string", "boolean"])));
         return new JsonObject { ["config"] = config, ["probe"] = probe, ["tlsServerConfig"] = Mapping(tls) };

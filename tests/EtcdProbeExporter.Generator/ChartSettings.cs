@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
@@ -7,7 +6,7 @@ using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.Generator;
 
 /// <summary>Generates the chart's files/settings.json, with the defaults and limits that a JSON schema cannot express.</summary>
 internal static class ChartSettings
@@ -23,16 +22,13 @@ internal static class ChartSettings
             .SelectMany(setting => setting.Flags.Concat(setting.Variables).Select(name => (name, (JsonNode)setting.Name)))),
         ["profiles"] = ToObject(RuleValuesLoader.Profiles.Select(profile =>
             (profile.Key, (JsonNode)ToObject(profile.Value.Select(set => (set.Split('=')[0], (JsonNode)set.Split('=')[1])))))),
-        ["reservedLabels"] = new JsonArray([.. GetReservedLabels().Select(label => (JsonNode)label)]),
+        ["reservedLabels"] = new JsonArray([.. RuleValueParser.ReservedLabels.Select(label => (JsonNode)label)]),
         ["rules"] = ToObject(AlertCatalog.Settings.Where(setting => setting.Kind != "label").DistinctBy(setting => setting.Key)
             .Select(setting => (setting.Key, (JsonNode)DescribeRuleSetting(setting)))),
     };
 
     public static JsonObject ToObject(IEnumerable<(string Key, JsonNode Value)> entries) =>
         new(entries.Select(entry => KeyValuePair.Create(entry.Key, (JsonNode?)entry.Value)));
-
-    private static string[] GetReservedLabels() =>
-        (string[])typeof(RuleValueParser).GetField("ReservedLabels", BindingFlags.NonPublic | BindingFlags.Static)!.GetValue(null)!;
 
     private static JsonObject DescribeSetting(Setting setting)
     {
@@ -84,7 +80,11 @@ internal static class ChartSettings
     private static void AddLimits(JsonObject entry, string limits, Func<string, double> parse)
     {
         var match = Regex.Match(limits, @"(?:(?<min>\S+) to (?<max>\S+)|at least (?<min>\S+)|at most (?<max>\S+))$");
-        match.Success.Should().BeTrue("the chart must understand the limits \"{0}\"", limits);
+        if (!match.Success)
+        {
+            throw new FormatException($"the chart cannot check the limits \"{limits}\"");
+        }
+
         entry["limits"] = limits;
         foreach (var bound in new[] { match.Groups["min"], match.Groups["max"] }.Where(bound => bound.Success))
         {

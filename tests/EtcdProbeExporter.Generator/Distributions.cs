@@ -3,53 +3,42 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Tests.Deploy;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.Generator;
 
-/// <summary>
-/// Checks the files that derive from the chart's files/distributions.yaml. UPDATE_REFERENCE=1 regenerates them.
-/// <see cref="HelmChartTests"/> compares the rest of the kustomizations with the chart.
-/// </summary>
-public sealed class DistributionReferenceTests
+/// <summary>Generates the files that derive from the chart's files/distributions.yaml.</summary>
+internal static class Distributions
 {
     private static readonly JsonSerializerOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    private static readonly JsonObject Table =
-        Yaml.ParseDocuments(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "files/distributions.yaml"))).Single().AsObject();
+    private static readonly JsonObject Table = Yaml.ParseDocuments(
+        File.ReadAllText(GeneratedFile.GetFullPath($"{GeneratedFiles.ChartDirectory}/files/distributions.yaml"))).Single().AsObject();
 
-    [Fact]
-    public void Values_schema_allows_exactly_the_distributions_in_the_table() =>
-        JsonNode.Parse(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.schema.json")))!
-            ["properties"]!["etcd"]!["properties"]!["distribution"]!["enum"].Items().Select(name => $"{name}")
-            .Should().BeEquivalentTo(Table.Select(entry => entry.Key).Append(""));
-
-    [Fact]
-    public void Documentation_lists_the_settings_of_every_DaemonSet()
+    /// <summary>Replaces the table with the settings of every DaemonSet in docs/kubernetes.md.</summary>
+    public static string UpdateTable(string page)
     {
         const string Header = "| `etcd.distribution` | node label | credentials | etcd's metrics | election timeout | SELinux type |\n"
             + "|---|---|---|---|---|---|\n";
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/kubernetes.md"));
         var rows = Table.Where(entry => entry.Value!["selector"] is not null).Select(entry => FormatRow(entry.Key, entry.Value!));
-
-        page.Should().Contain(Header);
-        ReferenceFile.ShouldBe(
-            "docs/kubernetes.md", Regex.Replace(page, Regex.Escape(Header) + @"(\|.*\n)*", Header + string.Concat(rows)));
+        return page.Contains(Header, StringComparison.Ordinal)
+            ? Regex.Replace(page, Regex.Escape(Header) + @"(\|.*\n)*", Header + string.Concat(rows))
+            : throw new FormatException("docs/kubernetes.md lacks the header of the generated table");
     }
 
-    [Fact]
-    public void Kustomize_patch_scales_the_rules_to_the_election_timeout_of_k3s()
+    public static string GenerateElectionTimeoutPatch()
     {
         var timeout = $"{Table["k3s"]!["electionTimeout"]}";
         var operations = GetRuleFields("1s").Zip(GetRuleFields(timeout)).Where(field => field.First != field.Second).Select(field =>
             $"- {{ op: test, path: {field.First.Path}, value: {field.First.Json} }}\n"
             + $"- {{ op: replace, path: {field.Second.Path}, value: {field.Second.Json} }}\n");
 
-        ReferenceFile.ShouldBe("deploy/kubernetes/k3s/election-timeout.yaml", $"""
+        return $"""
             # Generated from the rules. Scales their thresholds to the election timeout of k3s and RKE2.
             # The test operations fail instead of overwriting a threshold that you changed in ../operator/prometheusrule.yaml. In that case,
             # generate that file with --set election_timeout={timeout}, and remove this patch from kustomization.yaml.
             {string.Concat(operations)}
-            """);
+            """;
     }
 
     private static string FormatRow(string name, JsonNode settings)

@@ -2,13 +2,13 @@ using System.Text;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Configuration.Settings;
 
-namespace EtcdProbeExporter.Tests.Cli;
+namespace EtcdProbeExporter.Generator;
 
-/// <summary>Verifies that the packaged man page matches the help text. Run with UPDATE_REFERENCE=1 to regenerate it.</summary>
-public sealed class ManualPageReferenceTests
+/// <summary>Generates the man page from the help text.</summary>
+internal static class ManPage
 {
     private const string Head = """
-        .\" Generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
+        .\" Generated from --help. To regenerate: ./eng/generate.sh
         .TH ETCD\-PROBE\-EXPORTER 1 "" "" "User Commands"
         .SH NAME
         etcd\-probe\-exporter \- Prometheus exporter that probes etcd with writes and reads
@@ -29,11 +29,7 @@ public sealed class ManualPageReferenceTests
 
         """;
 
-    [Fact]
-    public void Man_page_matches_the_help_text() =>
-        ReferenceFile.ShouldBe("deploy/debian/etcd-probe-exporter.1", GenerateManPage());
-
-    private static string GenerateManPage()
+    public static string Generate()
     {
         // The paragraphs are the description, the usage, the examples, the flags, and finally the exit codes.
         var help = HelpText.MainPage.Split("\n\n");

@@ -1,5 +1,5 @@
 # What differs between the values of etcd.distribution. The templates read this file, the table in docs/kubernetes.md is generated from it
-# (UPDATE_REFERENCE=1), and a test compares the kustomizations with what the chart renders from it.
+# by eng/generate.sh, and a test compares the kustomizations with what the chart renders from it.
 #
 #   selector         The labels of the etcd nodes. The chart runs a DaemonSet there. Without a selector, it creates no pods.
 #   hostFiles        The CA certificate and client key pair on the node, and the owner of the key. The pods then use the host network.

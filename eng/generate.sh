@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Writes the generated files of the repository, and prints the paths of those that changed. Requires helm.
+# tests/EtcdProbeExporter.Generator/GeneratedFiles.cs lists the files.
+#   ./eng/generate.sh --snapshots    also accept the current output as the new test snapshots
+set -euo pipefail
+. "$(dirname "$0")/lib.sh"
+
+case $* in
+  '' | --snapshots) ;;
+  *) die "unknown argument '$*'; usage: $0 [--snapshots]" ;;
+esac
+require_dotnet
+cd "$root"
+[ -x artifacts/helm/helm ] || command -v helm >/dev/null || die "helm not found; run ./eng/install-test-tools.sh"
+
+dotnet run --project tests/EtcdProbeExporter.Generator -c Release -p:RunAnalyzers=false
+if [ $# -gt 0 ]; then
+  UPDATE_SNAPSHOTS=1 dotnet test tests/EtcdProbeExporter.Tests -c Release -p:RunAnalyzers=false --filter EtcdProbeExporter.Tests.SnapshotTests
+fi

@@ -1,0 +1,45 @@
+using EtcdProbeExporter.Alerting;
+
+namespace EtcdProbeExporter.Generator;
+
+/// <summary>Lists the generated files of the repository. A file that is generated entirely must also be in <c>.gitattributes</c>.</summary>
+public static class GeneratedFiles
+{
+    internal const string ChartDirectory = "deploy/helm/etcd-probe-exporter";
+
+    public static IReadOnlyList<GeneratedFile> All { get; } =
+    [
+        .. AlertCatalog.Files.Select(
+            file => new GeneratedFile($"rules/{file.Name}", () => RuleGenerator.GenerateFile(file, RuleValues.Default))),
+        new("rules/prometheusrule.yaml", () => RuleGenerator.GenerateManifest(RuleValues.Default)),
+
+        new("docs/causes.md", CauseReference.Generate),
+        new("docs/metrics.md", MetricReference.Generate),
+        new("docs/rules.md", AlertReference.Generate),
+        .. ApiSchemas.Names.Select(name => new GeneratedFile($"docs/{name}.schema.json", () => ApiSchemas.Generate(name))),
+        GeneratedFile.CreatePartial("docs/configuration.md", SettingsReference.Update),
+        GeneratedFile.CreatePartial("docs/kubernetes.md", Distributions.UpdateTable),
+
+        new("deploy/debian/etcd-probe-exporter.1", ManPage.Generate),
+        new("deploy/debian/etcd-probe-exporter.bash", BashCompletion.Generate),
+
+        // Helm and kustomize cannot read files outside their own directories, so they get copies.
+        .. CopyDashboards($"{ChartDirectory}/files"),
+        .. CopyDashboards("deploy/kubernetes"),
+        new($"{ChartDirectory}/files/alertmanager.yml", () => ShippedFiles.ReadResource("rules/alertmanager.yml")),
+        new($"{ChartDirectory}/files/rules.json", () => ChartJson.Format(ChartRules.Generate()) + "\n"),
+        new($"{ChartDirectory}/files/settings.json", () => ChartJson.Format(ChartSettings.Generate()) + "\n"),
+        GeneratedFile.CreatePartial($"{ChartDirectory}/values.schema.json", ChartSchema.Update),
+
+        new("deploy/kubernetes/prometheusrule.yaml", () => RuleGenerator.GenerateManifest(RuleValues.Default)),
+        new("deploy/kubernetes/k3s/election-timeout.yaml", Distributions.GenerateElectionTimeoutPatch),
+        new("deploy/kubernetes/operator/prometheusrule.yaml", OperatorManifests.GenerateRules),
+
+        // This file is rendered from the chart, so it must follow the chart's files.
+        new("deploy/kubernetes/operator/alertmanagerconfig.yaml", OperatorManifests.GenerateInhibitionRules) { NeedsHelm = true },
+    ];
+
+    private static IEnumerable<GeneratedFile> CopyDashboards(string directory) => ShippedFiles.Generate(RuleValues.Default)
+        .Where(file => file.Path.StartsWith("dashboards/", StringComparison.Ordinal))
+        .Select(file => new GeneratedFile($"{directory}/{file.Path}", () => file.Content));
+}
