@@ -5,11 +5,13 @@ namespace EtcdProbeExporter.Alerting;
 /// </summary>
 internal static class AlertCatalog
 {
-    public static IReadOnlyList<RuleFile> Files { get; } =
-    [
-        .. new[] { "etcd-probe-exporter.rules.yml", "etcd-probe.rules.yml", "etcd-server.rules.yml" }
-            .Select(name => new RuleFileParser(name, ShippedFiles.ReadTemplate(name)).Parse()),
-    ];
+    private static readonly (IReadOnlyList<RuleFile> Files, IReadOnlyDictionary<string, RunbookSteps> FirstSteps) Templates =
+        Parse("etcd-probe-exporter.rules.yml", "etcd-probe.rules.yml", "etcd-server.rules.yml");
+
+    public static IReadOnlyList<RuleFile> Files => Templates.Files;
+
+    /// <summary>The first steps by alert name.</summary>
+    public static IReadOnlyDictionary<string, RunbookSteps> FirstSteps => Templates.FirstSteps;
 
     public static IReadOnlyList<Alert> All { get; } =
         [.. Files.SelectMany(file => file.Groups).SelectMany(group => group.Rules).OfType<Alert>()];
@@ -67,6 +69,13 @@ internal static class AlertCatalog
 
     /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
+
+    private static (IReadOnlyList<RuleFile>, IReadOnlyDictionary<string, RunbookSteps>) Parse(params string[] fileNames)
+    {
+        var parsers = fileNames.Select(name => new RuleFileParser(name, ShippedFiles.ReadTemplate(name))).ToList();
+        var firstSteps = parsers.SelectMany(parser => parser.ReadFirstSteps()).ToDictionary();
+        return ([.. parsers.Select(parser => parser.Parse(firstSteps))], firstSteps);
+    }
 }
 
 /// <summary>The severity of an alert and of the corresponding findings. The values are ordered from most to least severe.</summary>

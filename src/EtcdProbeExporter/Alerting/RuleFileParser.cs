@@ -3,24 +3,32 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Alerting;
 
-/// <summary>Parses a rule template. An invalid template causes a <see cref="FormatException"/>.</summary>
+/// <summary>Parses a rule template. An invalid template causes an exception.</summary>
 internal sealed class RuleFileParser(string fileName, string template)
 {
+    private readonly YamlNode _root = Load(template);
+
     /// <summary>The source of the comments, which the YAML model does not keep.</summary>
     private readonly string[] _lines = template.Split('\n');
 
-    public RuleFile Parse()
+    /// <summary>Reads the first steps by alert name. They are read first, because the rules of an alert can be in several files.</summary>
+    public IEnumerable<KeyValuePair<string, RunbookSteps>> ReadFirstSteps() =>
+        from ruleGroup in (YamlSequenceNode)_root["groups"]
+        from rule in ((YamlSequenceNode)ruleGroup["rules"]).Cast<YamlMappingNode>()
+        where rule.Children.ContainsKey("first_steps")
+        select KeyValuePair.Create(rule["alert"].ToString(), RunbookSteps.FromYaml((YamlMappingNode)rule["first_steps"]));
+
+    public RuleFile Parse(IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
-        var yaml = new YamlStream();
-        yaml.Load(new StringReader(template));
-        var root = ReadMapping(yaml.Documents[0].RootNode, ["groups"]);
-        return new RuleFile(fileName, ReadComment(root), [.. ((YamlSequenceNode)root["groups"]).Select(ParseGroup)]);
+        var root = ReadMapping(_root, ["groups"]);
+        return new RuleFile(fileName, ReadComment(root), [.. ((YamlSequenceNode)root["groups"]).Select(g => ParseGroup(g, firstSteps))]);
     }
 
-    private RuleGroup ParseGroup(YamlNode node)
+    private RuleGroup ParseGroup(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
         var group = ReadMapping(node, ["name", "rules"]);
-        var rules = ((YamlSequenceNode)group["rules"]).Select(rule => Find(rule, "alert") is null ? ParseRecord(rule) : ParseAlert(rule));
+        var rules = ((YamlSequenceNode)group["rules"])
+            .Select(rule => Find(rule, "alert") is null ? ParseRecord(rule) : ParseAlert(rule, firstSteps));
         return new RuleGroup(group["name"].ToString(), ReadComment(group), [.. rules]);
     }
 
@@ -36,18 +44,19 @@ internal sealed class RuleFileParser(string fileName, string template)
         };
     }
 
-    private Alert ParseAlert(YamlNode node)
+    private Alert ParseAlert(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
-        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for");
+        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for", "first_steps");
         var labels = ReadMapping(rule["labels"], ["severity"], "node");
         var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
         var (name, role, forDuration) = (rule["alert"].ToString(), Find(rule, "role") ?? "", Find(rule, "for"));
         var (description, dashboardPath) = (annotations["description"].ToString(), annotations["dashboard_url"].ToString());
         var nodeLabel = Find(labels, "node");
+        var steps = firstSteps.GetValueOrDefault(name) ?? throw CreateError(rule, "missing key first_steps");
         var parser = new RuleTextParser(
             name,
             forDuration is null ? null : Alert.GetSettingKey(name, role, "for"),
-            RunbookSteps.ForAlert(name).GetDescriptionTemplate(hasNodeLabel: nodeLabel is not null));
+            steps.GetDescriptionTemplate(hasNodeLabel: nodeLabel is not null));
         return new Alert
         {
             Name = name,
@@ -82,6 +91,13 @@ internal sealed class RuleFileParser(string fileName, string template)
             .Where(line => !line.TrimStart().StartsWith("##", StringComparison.Ordinal)).Select(line => line + "\n"));
 
     private FormatException CreateError(YamlNode node, string problem) => new($"{fileName}:{node.Start.Line}: {problem}");
+
+    private static YamlNode Load(string text)
+    {
+        var yaml = new YamlStream();
+        yaml.Load(new StringReader(text));
+        return yaml.Documents[0].RootNode;
+    }
 
     private static string? Find(YamlNode mapping, string key) =>
         ((YamlMappingNode)mapping).Children.TryGetValue(key, out var value) ? value.ToString() : null;

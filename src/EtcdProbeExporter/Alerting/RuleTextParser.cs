@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Alerting;
 
 /// <summary>Parses the <c>${...}</c> placeholders in the texts of one rule. <c>Templates/phrases.yml</c> describes them.</summary>
 /// <param name="forKey">The key of the setting for the rule's <c>for</c> duration, or null if the rule has none.</param>
-/// <param name="firstStep">The text for <c>${do_now}</c>, or null if the rule has no first step.</param>
+/// <param name="firstStep">The text for <c>${do_now}</c>, or null for a recording rule.</param>
 internal sealed partial class RuleTextParser(string ruleName, string? forKey = null, string? firstStep = null)
 {
     private static readonly Dictionary<string, YamlNode> Phrases = ShippedFiles.ReadYamlTemplate("phrases.yml").ToDictionary();

@@ -1,11 +1,10 @@
-using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Alerting;
 
 /// <summary>
-/// The first steps for an alert, from <c>Templates/first-steps.yml</c>. Findings, alert descriptions and runbook pages take their first
+/// The first steps for an alert, from <c>first_steps</c> in its template. Findings, alert descriptions and runbook pages take their first
 /// step from this class.
 /// </summary>
 internal sealed partial class RunbookSteps
@@ -14,9 +13,6 @@ internal sealed partial class RunbookSteps
     public const string ClusterCase = "cluster";
 
     public const string SectionTitle = "Do now";
-
-    private static readonly FrozenDictionary<string, RunbookSteps> ByAlertName = ShippedFiles.ReadYamlTemplate("first-steps.yml")
-        .ToFrozenDictionary(alert => alert.Key, alert => FromYaml((YamlMappingNode)alert.Value), StringComparer.Ordinal);
 
     /// <summary>Maps each placeholder to the Prometheus template that replaces it in an alert description.</summary>
     private static readonly Dictionary<string, string> ProbeLabelTemplates = new(StringComparer.Ordinal)
@@ -41,7 +37,7 @@ internal sealed partial class RunbookSteps
     public IReadOnlyList<RunbookStep> Steps { get; }
 
     /// <summary>Returns the steps for the alert with the given name. An unknown name has no steps.</summary>
-    public static RunbookSteps ForAlert(string alertName) => ByAlertName.GetValueOrDefault(alertName) ?? new RunbookSteps([]);
+    public static RunbookSteps ForAlert(string alertName) => AlertCatalog.FirstSteps.GetValueOrDefault(alertName) ?? new RunbookSteps([]);
 
     /// <summary>
     /// Returns the text for the first of the given cases that has a step, or the default text if none does. Placeholders are not replaced.
@@ -55,12 +51,12 @@ internal sealed partial class RunbookSteps
     public static string FillPlaceholders(string text, Func<string, string> getValue) =>
         PlaceholderRegex().Replace(text, match => getValue(match.Groups[1].Value));
 
-    /// <summary>Returns the default step as a template for the end of an alert description, or null if there is no step.</summary>
+    /// <summary>Returns the default step as a template for the end of an alert description.</summary>
     /// <param name="hasNodeLabel">Whether the rule sets a <c>node</c> label, as the rules on etcd's own metrics do.</param>
-    public string? GetDescriptionTemplate(bool hasNodeLabel) => Steps is [.., var last]
-        ? FillPlaceholders(last.Text, name => (hasNodeLabel ? TargetLabelTemplates : ProbeLabelTemplates)[name]) : null;
+    public string GetDescriptionTemplate(bool hasNodeLabel) =>
+        FillPlaceholders(Steps[^1].Text, name => (hasNodeLabel ? TargetLabelTemplates : ProbeLabelTemplates)[name]);
 
-    private static RunbookSteps FromYaml(YamlMappingNode steps) =>
+    public static RunbookSteps FromYaml(YamlMappingNode steps) =>
         new([.. steps.Select(step => new RunbookStep(step.Key.ToString().Split(", "), step.Value.ToString()))]);
 
     [GeneratedRegex(@"\{(endpoint|member|node|cluster)\}")]

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Alerting;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
-/// <summary>Tests the first steps that alerts and findings take from first-steps.yml.</summary>
+/// <summary>Tests the first steps that alerts and findings take from the rule templates.</summary>
 public sealed class RunbookStepsTests
 {
     public static TheoryData<string> AlertNames { get; } = [.. AlertCatalog.All.Select(alert => alert.Name).Distinct()];
@@ -38,7 +38,7 @@ public sealed class RunbookStepsTests
 
     [Fact]
     public void The_do_now_placeholder_expands_to_the_default_sentence_of_the_runbook() => AlertCatalog.All.Zip(RuleFiles.Alerts)
-        .Where(pair => pair.First.Template.Contains("${do_now}", StringComparison.Ordinal)).Should().NotBeEmpty().And.AllSatisfy(pair =>
+        .Where(pair => pair.First.DescribesDefaultStep).Should().NotBeEmpty().And.AllSatisfy(pair =>
             pair.Second.Annotations["description"].Should()
                 .Contain("Do now: " + RunbookSteps.ForAlert(pair.First.Name).Steps[^1].Text.Split('{')[0]));
 

@@ -1,4 +1,4 @@
-## phrases.yml explains the ${...} placeholders.
+## etcd-probe.rules.yml explains the format, and phrases.yml the ${...} placeholders.
 # Alerts about the exporter itself.
 groups:
   - name: etcd-probe-exporter
@@ -33,6 +33,8 @@ groups:
             has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count. The range bridges
       # restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are expected.
       - alert: EtcdProbeShardMissing
@@ -55,6 +57,8 @@ groups:
             Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal{${probe_selector}} lacks, then start that shard or restore its scrape
             target.
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
       # The totals also differ during a rolling update that changes the number of shards.
       - alert: EtcdProbeShardsDisagree
         expr: |-
@@ -72,6 +76,8 @@ groups:
             at all.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Complete or roll back the rollout, so that all shards run with the same --total-shards."
       # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
       # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
       - alert: EtcdProbeStale
@@ -91,6 +97,8 @@ groups:
             {{ $labels.etcd_cluster }}) for ${for}. It cannot report an outage, and its alerts may resolve although an outage continues.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
       - alert: EtcdProbeInternalError
         expr: |-
           sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total{${probe_selector}}[15m])) > 0
@@ -103,6 +111,8 @@ groups:
             Exporter {{ $labels.instance }} reported internal errors in the last 15 minutes (component: {{ $labels.where }}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
       - alert: EtcdProbeConfigRefused
         expr: |-
           max by (job, instance) (etcd_probe_exporter_config_last_reload_successful{${probe_selector}}) == 0
@@ -116,6 +126,8 @@ groups:
             file.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Correct the configuration errors listed in the exporter's log output. By default, the exporter reloads the file within 30 seconds, without a restart."
       ## One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
       ## so the in-flight gauge is checked too.
       # The p90 is interpolated, so it must reach a bucket bound that is not below the threshold, or the mean must exceed the threshold too.
@@ -138,6 +150,8 @@ groups:
             ${EtcdWalFsyncSlow.ticket} in the last ${range_30m}, or a write is blocked.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Find the other processes that write to the disk of that node, and stop them or move them to another disk."
       ## etcd preallocates WAL segments of 64 MB (SegmentSizeBytes in server/storage/wal/wal.go), so a small volume fails before its free
       ## fraction is low. The thresholds in bytes cover that case.
       # Requires disk.path. The value is the free fraction of the file system's space or inodes.
@@ -162,6 +176,8 @@ groups:
             exits when it cannot write to its data directory.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Free up space on the file system that holds etcd's data directory, or expand it. Do not delete files in the data directory."
       - alert: EtcdDiskSpaceLow
         role: ticket
         expr: |-
@@ -209,3 +225,5 @@ groups:
             This alert always fires to show that Prometheus and Alertmanager are working.
             Do now: Route it to a dead man's switch that pages when it stops arriving.
           dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "No action is needed. This alert always fires; only its absence indicates a problem."

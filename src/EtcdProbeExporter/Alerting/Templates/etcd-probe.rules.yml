@@ -1,6 +1,9 @@
 ## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The role of a rule prefixes its settings when several
 ## rules share an alert name. Every alert also gets keep_firing_for and runbook_url. Comments above the file, a group or a rule are copied to
 ## the generated file, unless they start with two hashes.
+## One rule of each alert name has its first_steps. A key lists the causes that a step applies to, and the last one, "otherwise", is the default.
+## {endpoint}, {member}, {node} and {cluster} in a step are replaced with their values. The exporter does not know the platform. A step that
+## changes members, flags, certificates, backups or the release must therefore refer to a runbook that covers OpenShift, where an operator owns them.
 ## Mimir allows 20 rules per group. Groups are evaluated concurrently, so an expression may use only series that are recorded earlier in its
 ## own group, or in etcd-probe-identity, whose series rarely change.
 # Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
@@ -113,6 +116,8 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for ${for}, even with failover.
             Do now: ${cluster_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
       - alert: EtcdClusterReadsFailing
         expr: |-
           max by (${cluster_labels}) (
@@ -131,6 +136,8 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for ${for}, even with failover.
             Do now: ${cluster_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
       # An exporter that cannot reach a member underestimates the failure tolerance, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
@@ -151,6 +158,8 @@ groups:
             Writes and linearizable reads fail until quorum is restored.
             Do now: ${cluster_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Bring the unavailable members back, starting with the easiest. Do not delete any data directory. The cluster recovers as soon as a majority is running."
       - alert: EtcdNoLeader
         expr: |-
           max by (${cluster_labels}) (
@@ -168,6 +177,8 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has had no leader for ${for}. Writes and linearizable reads fail until a leader is elected.
             Do now: ${cluster_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
       # An exporter that cannot reach a member underestimates the failure tolerance, so a higher value for the same cluster takes precedence.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
@@ -188,6 +199,8 @@ groups:
             fails.
             Do now: ${cluster_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Repair the unavailable member. Do not restart or upgrade any other member until it is back."
       - alert: EtcdSplitBrain
         role: page
         expr: |-
@@ -201,6 +214,9 @@ groups:
             or a read that missed an acknowledged write.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          suspected: "Wait 1 minute, then run etcd-probe-exporter check again. An election in progress may resolve this. Do not restart or remove any member."
+          otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
       - alert: EtcdSplitBrain
         role: ticket
         expr: |-
@@ -226,6 +242,9 @@ groups:
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
+          otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
       # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
       # The 4m range is shorter than the "for" duration, so a single burst does not fire.
       - alert: EtcdFrequentLeaderChanges
@@ -246,6 +265,9 @@ groups:
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader elections (raft term increases) in the last 15 minutes.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          repeated_elections: "Check the peer network (port 2380) for latency spikes and packet loss. Then check that --election-timeout is at least ten times the highest peer RTT."
+          otherwise: "Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network dashboard, then check their CPU load and throttling."
       - alert: EtcdTermDivergence
         expr: |-
           max by (${cluster_labels}) (etcd_probe_cluster_term_spread{${probe_selector}}) > 0
@@ -258,6 +280,8 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for ${for} (currently by {{ $value }}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
       - alert: EtcdMemberListMismatch
         expr: |-
           max by (${cluster_labels, kind}) (etcd_probe_cluster_member_mismatch{${probe_selector}} unless on (${exporter_labels}) instance:etcd_probe_cluster_reads_isolated:info) > 0
@@ -271,6 +295,15 @@ groups:
             reported failure tolerance may be unknown or wrong.
             Do now: Run etcd-probe-exporter check to see which members are affected.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          not_probed, learner_not_probed: "Add the missing member to the exporter's endpoints for cluster {cluster}, or set discover: true to follow the member list."
+          not_in_member_list: "Correct the exporter's configuration: delete the endpoint of the removed member."
+          never_started: "Start the newly added member {member}, as the runbook MemberWillNotStart describes. Unless it is a learner, it already counts toward the quorum size."
+          learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
+          duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
+          original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
+          foreign, foreign_cluster: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
+          otherwise: "Compare etcdctl member list with the exporter's endpoints. Correct the exporter's configuration, not the member list."
       - alert: EtcdVersionsDiffer
         expr: |-
           count by (${cluster_labels}) (max by (${cluster_labels, version}) (etcd_probe_member_info{${probe_selector},version!=""})) > 1
@@ -283,6 +316,9 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for ${for}.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade to the fixed patch release or later, one member at a time, as the runbook describes."
+          otherwise: "Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue."
   - name: etcd-probe-endpoint
     rules:
       - record: etcd_endpoint:etcd_probe_member:info
@@ -364,6 +400,8 @@ groups:
             but the same members respond to another exporter.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Read the failure reasons on this exporter's status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert."
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
       # they continue and cover more than 40% of the range. A single stall does not, or this alert would outlast the EtcdDiskStalled that
@@ -420,6 +458,18 @@ groups:
             had stalled writes in the last few minutes.{{ end }}
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
+          log_stands, log: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors."
+          disk_hangs: "Stop member {member} on node {node}: its WAL is blocked, likely by the disk. If a Kubernetes API server uses only this member, also take it out of its load balancer."
+          applies_nothing, apply: "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not restart it: a large delete or compaction would start over."
+          backend_hangs, backend, database, disk: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for a defragmentation, snapshot or large request."
+          nothing_applied, cluster: "Wait, and do not restart any member. All members are likely applying a large delete or compaction, which would start over after a restart."
+          nothing_committed: "Cause not determined. Read the leader's log output: slow fdatasync points to the disks. If there is none, test the peer network (port 2380) with large packets to check the MTU."
+          rejoins: "Wait 30 seconds. Member {member} is likely catching up with the leader."
+          slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
+          part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
+          otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
       # The reported stall location can change during a stall, so any recent "log" or "disk" location counts. With a 1m scrape interval, two
       # samples must report the stall.
       - alert: EtcdDiskStalled
@@ -447,6 +497,8 @@ groups:
             ${endpoint}: a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable.
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Check the disk and the kernel log on node {node}, and run etcd-probe-exporter check."
       - alert: EtcdEndpointReadStalled
         expr: |-
           max by (${alert_labels}) (
@@ -462,6 +514,9 @@ groups:
             ${endpoint}: linearizable reads have timed out for ${for}. Writes and serializable reads still succeed.
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
+          otherwise: "Cause not determined. Read the log output of member {member} on node {node}. ReadIndex warnings point to the leader or the peer network, and no recent output to a blocked log reader."
       - alert: EtcdWatchStalled
         expr: |-
           max by (${alert_labels}) (
@@ -477,6 +532,8 @@ groups:
             ${endpoint} has delivered no watch events for ${for}, although writes succeed. Clients that watch through it have stale data.
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
       - alert: EtcdLeaseFailing
         role: page
         expr: |-
@@ -494,6 +551,11 @@ groups:
             expire.
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
+          ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd as the runbook describes if it is older than 3.4.31 or 3.5.13."
+          leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. Repair the leader first; the peer network needs no change."
+          otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, stop the client that creates them. Otherwise, transfer leadership to another member."
       - alert: EtcdLeaseFailing
         role: ticket
         expr: |-
@@ -520,6 +582,8 @@ groups:
             ${endpoint}: requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
       - alert: EtcdEndpointDown
         expr: |-
           max by (${alert_labels}) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
@@ -533,6 +597,41 @@ groups:
             ${this_endpoint})" ${this_endpoint_args} | query }} Its current state is {{ .Labels.state }}.{{ end }}
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
+          silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
+          not_joined: "Check that the other members are running, and start any that is not. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart. Do not restart it."
+          not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
+          restarting: "Cause not determined. Check the kernel log of node {node} and the container's last state for an OOM kill. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart."
+          down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
+          down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
+          cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
+          removed: "Correct the exporter's configuration: remove {endpoint}. Its member was removed from the cluster."
+          closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."
+          no_backend: "Restore connectivity from {endpoint} to the members. The endpoint is a proxy or load balancer with no available backend."
+          part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
+          name_server_silent: "Repair the DNS server that the exporter uses. Do not restart the members; they may be healthy."
+          name_unknown: "Correct the host name of {endpoint} in the exporter's configuration or in DNS. Do not restart the member; it may be healthy."
+          wrong_scheme: "Correct the scheme of {endpoint} in the exporter's configuration: https:// if it uses TLS, otherwise http://. A load balancer without a backend can look the same."
+          not_etcd: "Correct the port of {endpoint} in the exporter's configuration. It must be etcd's client port, usually 2379."
+          no_client_certificate: "Correct the exporter's credentials: {endpoint} requires a client certificate. Set cert_file and key_file, or --cert and --key."
+          client_certificate_expired: "Renew the exporter's client certificate. The exporter reloads the files automatically, and etcd needs no change."
+          client_certificate_refused: "Correct the exporter's client certificate. It must allow client authentication and be signed by a CA that {endpoint} trusts."
+          certificate_expired: "Renew the server certificate of {endpoint}, as the runbook EtcdCertificateExpiring describes for your platform. etcd loads a renewed certificate without a restart."
+          certificate_of_another_name: "Correct the exporter's configuration: address {endpoint} by a name listed in its certificate, or set server_name to such a name."
+          certificate_untrusted: "Correct the exporter's credentials: set ca_file or --cacert to the CA of {endpoint}."
+          no_user: "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user."
+          unauthorized: "Correct the exporter's etcd user: check its role, and its password if it has one. Without a password, the user is the CN of the client certificate. Do not restart etcd."
+          tls_error: "Cause not determined. Inspect the TLS handshake of {endpoint} with openssl s_client."
+          leader_changed: "Wait for the next probes. Member {member} has a leader again."
+          cut_from_peers: "Repair the peer connection of member {member}: no heartbeats reach it. Its log output shows whether the network (port 2380), a peer URL or a certificate is at fault."
+          defragmenting: "Wait until member {member} has finished defragmenting. Until then, do not restart it or defragment another member."
+          not_judged: "Wait for the first probes of {endpoint}. They complete within one interval plus the timeout."
+          unknown: "Cause not determined. Check the latest probe results of {endpoint} on the status page, and read the log output of member {member}."
+          unreachable: "Cause not determined. Check whether node {node} is up and etcd is running there. If so, check the firewalls and routes to {endpoint}."
+          down_with_full_disk: "Free disk space on node {node}, then start member {member}. Do not delete files in its data directory."
+          no_leader: "Cause not determined. Read the log output of member {member} on node {node} for peer connection errors and slow fdatasync. The other members have a leader."
+          otherwise: "Read the log output of member {member} on node {node} to find out why it is flapping. Do not restart the other members."
       # The offset keeps a short history, as after an installation, from standing in for the whole range.
       - alert: EtcdProbeSlowWrites
         expr: |-
@@ -549,6 +648,16 @@ groups:
             ${EtcdProbeSlowWrites.slow}, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
             Do now: ${endpoint_first_step}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          slow_no_more: "Wait. Writes through {endpoint} are completing in time again."
+          part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
+          slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
+          slow_peers: "Cause not determined. No disk is slow, so check the peer network (port 2380) for packet loss and latency, and the CPU load of node {node} and of the leader."
+          client_load: "Find the client that sends the additional requests to member {member}, and throttle or fix it. On node {node}, ss -tin shows the bytes for each connection."
+          cpu_starvation: "Check the CPU limit and throttling of member {member}, and the CPU load and steal time of node {node}. A member that lacks CPU also logs slow disk warnings."
+          slow_with_leader: "Cause not determined. Check the leader first: it is also slow, and writes through every member wait for it."
+          slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
+          otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
       - alert: EtcdStaleLeader
         expr: |-
           max by (${alert_labels}) (
@@ -569,6 +678,8 @@ groups:
             the leader after losing leadership. It cannot commit, so this is not a split brain.
             Do now: ${cluster_first_step}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Read the log output of the member that still claims leadership, and check its disk (iostat -x, dmesg) and CPU. It cannot commit writes."
       - alert: EtcdAlarmNoSpace
         expr: |-
           max by (${cluster_labels, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector},alarm="NOSPACE"} == 1)
@@ -585,6 +696,13 @@ groups:
             {{ $labels.alarm_member_id }}{{ end }} and rejects all writes.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
+          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
+          space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
+          no_space: "Free database space: most of the file is in use. Find what fills it, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. The runbook DatabaseSpace has the remaining steps."
+          fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
+          otherwise: "Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
       - alert: EtcdAlarmCorrupt
         expr: |-
           max by (${cluster_labels, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector},alarm="CORRUPT"} == 1)
@@ -601,6 +719,13 @@ groups:
             {{ $labels.alarm_member_id }}{{ end }} and rejects all writes.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
+          data_agree: "Disarm the alarm with etcdctl alarm disarm. The exporter compared the hashes of all members, and they match."
+          alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
+          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
+          corrupt: "Cause not determined. Compare the members at one revision with etcdctl endpoint hashkv --rev, and read their log output. Do not restart or defragment a member yet."
+          otherwise: "Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
   - name: etcd-probe-error-budget
     rules:
       ## Multiwindow, multi-burn-rate alerts. See Google, The Site Reliability Workbook, table 5-8.
@@ -776,6 +901,8 @@ groups:
             ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
       - alert: EtcdWriteErrorBudgetBurn
         role: ticket
         expr: |-
@@ -821,6 +948,8 @@ groups:
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
       - alert: EtcdWriteLatencyBudgetBurn
         role: ticket
         expr: |-
@@ -869,6 +998,9 @@ groups:
             ${endpoint}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
+          otherwise: "Find what fills the database, and stop its growth. Defragmentation helps only if the size in use is well below the quota."
       # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp
         role: ticket
@@ -908,6 +1040,8 @@ groups:
             growth rate.
             Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction as the runbook describes. Otherwise, find the client whose data keeps growing."
       - alert: EtcdWatchStarved
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds{${probe_selector}} >= 0.5) ${join_upkeep_member})
@@ -920,6 +1054,8 @@ groups:
             ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Configure a separate HTTP listener (listen-client-http-urls) as the runbook describes, one member at a time, starting on {node}. /health and /metrics move to that listener."
       - alert: EtcdLearnerLagging
         expr: |-
           max by (${cluster_labels}) (etcd_probe_member_raft_applied_index{${probe_selector}}) - on (${cluster_labels}) group_right
@@ -938,6 +1074,9 @@ groups:
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
             Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          behind: "Check whether member {member} is catching up. If it is not, check the disk of node {node} and its network path to the leader."
+          otherwise: "Promote member {member}, or remove it if it is not needed. Read the runbook first, because some platforms promote learners themselves."
       ## The thresholds also consider the remaining fraction of the lifetime. A one-year certificate opens a ticket a month before it expires. A
       ## short-lived one (Vault, step-ca) alerts only when its renewal is overdue. For a CA, only the expiry time is known.
       - alert: EtcdCertificateExpiring
@@ -969,6 +1108,11 @@ groups:
             {{ $value | humanizeDuration }}. New TLS connections will then fail.
             Do now: Renew the expiring certificate, as the runbook describes for your platform.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
+          peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
+          credentials: "Correct the exporter's credential files: the CA, certificate and key must match. The exporter reloads them automatically."
+          otherwise: "Renew the exporter's client certificate for cluster {cluster}. The exporter reloads the files automatically."
       - alert: EtcdCertificateExpiring
         role: ticket
         expr: |-
@@ -1017,6 +1161,9 @@ groups:
             exporter cannot list {{ $labels.pattern }}{{ end }}.
             Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
+          otherwise: "Take a manual backup of cluster {cluster}, as the runbook describes for your platform. Then find out why the scheduled backup is missing."
       - alert: EtcdBackupSmall
         expr: |-
           max by (${cluster_labels, pattern}) (etcd_probe_backup_newest_size_bytes{${probe_selector}} > 0)
@@ -1031,3 +1178,5 @@ groups:
             usual size.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Verify the checksum of the latest backup of cluster {cluster}. If it is wrong, take a new backup."

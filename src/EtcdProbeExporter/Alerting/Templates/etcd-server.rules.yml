@@ -1,4 +1,4 @@
-## phrases.yml explains the ${...} placeholders.
+## etcd-probe.rules.yml explains the format, and phrases.yml the ${...} placeholders.
 ## The buckets are defined in etcd's server/storage/wal/metrics.go, server/storage/backend/metrics.go and rafthttp/metrics.go.
 # Alerts based on etcd's own metrics, scraped directly or through the exporter (/sd/etcd). They do not need the probe metrics.
 # Each member is evaluated separately. Clusters are identified by whichever of the job, cluster and etcd_cluster labels exist.
@@ -32,6 +32,8 @@ groups:
             ${EtcdWalFsyncSlow.ticket}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
       - alert: EtcdWalFsyncSlow
         role: page
         expr: |-
@@ -75,6 +77,8 @@ groups:
             ${EtcdBackendCommitSlow.ticket}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
       - alert: EtcdBackendCommitSlow
         role: page
         expr: |-
@@ -135,6 +139,8 @@ groups:
             ${member} has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
       # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
@@ -150,6 +156,8 @@ groups:
             ${member} sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
       - alert: EtcdPeerNetworkSlow
         expr: |-
           0.0001 * 2 ^ floor(log2(histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) / 0.0001)) >= ${EtcdPeerNetworkSlow.ticket}
@@ -169,6 +177,9 @@ groups:
             ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          slow_peer_link: "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. Do not restart member {member}."
+          otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members, because a starved member also responds late."
       - alert: EtcdWatchersSlow
         expr: |-
           etcd_debugging_mvcc_slow_watcher_total{${etcd_selector}} > ${EtcdWatchersSlow.more_than}
@@ -183,6 +194,8 @@ groups:
             ${member} has had slow watchers or pending watch events for ${for} (currently {{ $value | printf "%.0f" }}).
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Find the client that is not reading its watches: on node {node}, ss -tn shows a full Send-Q. Restart that client, not the member."
       ## reservedInternalFDNum and LimitListener in etcd's server/embed/etcd.go.
       # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
       # etcd_server_has_leader selects the members.
@@ -200,6 +213,8 @@ groups:
             new clients at about 100%.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or raise the member's open file limit as the runbook describes."
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
@@ -214,6 +229,8 @@ groups:
             ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
       ## Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
       - alert: EtcdDatabaseQuotaLow
         expr: |-
@@ -229,6 +246,9 @@ groups:
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
+          otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
       # Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp
         role: etcd_page
@@ -300,3 +320,5 @@ groups:
             ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Defragment member {member} during low traffic, while all other members are healthy. The member serves no requests during defragmentation."

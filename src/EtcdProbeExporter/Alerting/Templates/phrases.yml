@@ -9,7 +9,7 @@
 #   ${name}                       the alert name
 #   ${for}                        the rule's "for" duration, in words
 #   ${before_for}                 an offset modifier for the rule's "for" duration, or nothing if that is 0s
-#   ${do_now}                     the alert's default step from first-steps.yml
+#   ${do_now}                     the default among the alert's first_steps
 #
 # A description must not advise stopping or restarting a member, because a static text cannot know whether the cluster would keep quorum. Use
 # ${endpoint_first_step} or ${cluster_first_step} for such alerts.

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. Code outside this directory reads its properties, and
 /// never compares it with a particular cause.
 /// </summary>
-/// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first-steps.yml</c>.</param>
+/// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first_steps</c>.</param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
 /// <param name="Action">The action of the first step.</param>
 /// <param name="Target">The target of the action.</param>

@@ -37,7 +37,7 @@ public sealed class CauseDefinitionTests
     [Fact]
     public void Degradation_has_no_disruptive_step() => DegradationCauses.All.Should().NotContain(cause => cause.IsDisruptive);
 
-    /// <summary>The text comes from first-steps.yml and the action from the definition, and they must agree.</summary>
+    /// <summary>The text comes from the rule template and the action from the definition, and they must agree.</summary>
     [Fact]
     public void Each_runbook_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
     {
