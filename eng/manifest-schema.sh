@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Generates tests/EtcdProbeExporter.Tests/Deploy/manifest-schema.json, which lists the fields, types and required fields of the object
+# Generates tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json, which lists the fields, types and required fields of the object
 # kinds in deploy/kubernetes. The source is the npm packages kubernetes-models and @kubernetes-models/prometheus-operator.
 # Run it after using a new kind or field. It requires Node.js; the tests only read the generated file.
 #   ./eng/manifest-schema.sh [VERSION]    VERSION is that of @kubernetes-models/prometheus-operator
@@ -78,4 +78,4 @@ fs.writeFileSync(process.argv[2], `{
  "kinds": {\n${lines(roots)}\n },
  "definitions": {\n${lines(definitions)}\n }\n}\n`);
 J
-node write.cjs "$root/tests/EtcdProbeExporter.Tests/Deploy/manifest-schema.json"
+node write.cjs "$root/tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json"

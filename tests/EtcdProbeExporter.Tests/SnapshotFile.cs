@@ -1,17 +1,16 @@
 namespace EtcdProbeExporter.Tests;
 
-/// <summary>Checks files in the repository that are generated from the exporter's code.</summary>
-internal static class ReferenceFile
+internal static class SnapshotFile
 {
-    /// <summary>Asserts that the file has the given content. With UPDATE_REFERENCE=1, the file is regenerated first.</summary>
-    public static void ShouldBe(string path, string content)
+    /// <summary>Asserts that a file in <c>Snapshots</c> has the given content. With UPDATE_SNAPSHOTS=1, it is written first.</summary>
+    public static void ShouldBe(string name, string content)
     {
-        var file = Path.Combine(Repository.Root, path);
-        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
+        var file = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Snapshots", name);
+        if (Environment.GetEnvironmentVariable("UPDATE_SNAPSHOTS") == "1")
         {
             File.WriteAllText(file, content);
         }
 
-        File.ReadAllText(file).Should().Be(content, "the file is generated (UPDATE_REFERENCE=1 regenerates it)");
+        content.Should().Be(File.ReadAllText(file), "{0} is a snapshot (./eng/generate.sh --snapshots accepts a change)", name);
     }
 }

@@ -16,12 +16,10 @@ namespace EtcdProbeExporter.Tests;
 
 /// <summary>
 /// Runs fixed scenarios from evaluation to rendering and compares each output format byte for byte with the files in <c>Snapshots</c>. A
-/// refactoring must not change these files. Set UPDATE_REFERENCE=1 to regenerate them; the diff shows what changes for users.
+/// refactoring must not change these files. <c>./eng/generate.sh --snapshots</c> updates them.
 /// </summary>
 public sealed class SnapshotTests
 {
-    private const string SnapshotDirectory = "tests/EtcdProbeExporter.Tests/Snapshots";
-
     private static readonly string[] Faults =
         ["log", "apply", "defrag", "database", "disk", "backend", "process", "watch", "reads", "slow", "now and then", "once", "unclear"];
 
@@ -37,10 +35,10 @@ public sealed class SnapshotTests
         using var json = new MemoryStream();
         await new StatusDocument([report], r => OpenIncidentDocument.FromIncident(r.Incident)).WriteAsync(json, default);
 
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/metrics.txt", string.Join('\n', series) + "\n");
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/check.txt", StatusTextFormatter.Format(report, useColor: false, width: 120));
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/page.html", RenderPage(report));
+        SnapshotFile.ShouldBe("metrics.txt", string.Join('\n', series) + "\n");
+        SnapshotFile.ShouldBe("status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");
+        SnapshotFile.ShouldBe("check.txt", StatusTextFormatter.Format(report, useColor: false, width: 120));
+        SnapshotFile.ShouldBe("page.html", RenderPage(report));
     }
 
     [Fact]
@@ -55,7 +53,7 @@ public sealed class SnapshotTests
                 .AppendLine(IncidentReportFormatter.FormatText(report.Incidents, report.TakenAt, null, int.MaxValue));
         }
 
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/timelines.txt", text.ToString());
+        SnapshotFile.ShouldBe("timelines.txt", text.ToString());
     }
 
     private static string RenderPage(ClusterReport report)

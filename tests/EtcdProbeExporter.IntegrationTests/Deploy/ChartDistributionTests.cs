@@ -1,10 +1,14 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Tests.Configuration;
+using EtcdProbeExporter.Tests.Deploy;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the defaults that depend on etcd.distribution, and that explicit values take precedence over them.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartDistributionTests
 {
     private const string Rke2 = "etcd: { distribution: rke2 }\n";

@@ -1,9 +1,12 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the inhibition rules after the Prometheus Operator has restricted them to the AlertmanagerConfig's namespace.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartInhibitionTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

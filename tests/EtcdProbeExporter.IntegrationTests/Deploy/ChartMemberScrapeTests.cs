@@ -1,9 +1,12 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Tests.Configuration;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks how the chart scrapes etcd's own metrics on a cluster without the ScrapeConfig CRD.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartMemberScrapeTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

@@ -1,6 +1,11 @@
-namespace EtcdProbeExporter.Tests.Deploy;
+using EtcdProbeExporter.Tests.Deploy;
+
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the names of the chart's resources, and its use as a subchart.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartNameTests
 {
     private const string LongName = "etcd-monitoring-for-the-production-cluster";

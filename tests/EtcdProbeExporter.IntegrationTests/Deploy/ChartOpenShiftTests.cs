@@ -1,9 +1,13 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Tests;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the rendered chart against OpenShift's restrictions that the API server in the integration tests lacks.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartOpenShiftTests
 {
     private const string OpenShift = "etcd: { distribution: openshift }\n";

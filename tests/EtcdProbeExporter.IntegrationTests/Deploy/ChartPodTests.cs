@@ -2,9 +2,12 @@ using System.Text;
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Tests.Configuration;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the values that change the exporter's pod: certificates, users, volumes and TLS for its own port.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartPodTests
 {
     private const string DaemonSet = "etcd: { distribution: kubeadm }\n";

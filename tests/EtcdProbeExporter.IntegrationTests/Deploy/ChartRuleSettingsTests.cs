@@ -3,12 +3,16 @@ using System.Text.Json.Nodes;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Tests.Deploy;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>
 /// The chart applies rule settings in its own templates, so its output is compared with that of the <c>rules</c> subcommand.
 /// </summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartRuleSettingsTests
 {
     /// <summary>Turns off the two defaults in which the chart differs from the subcommand.</summary>

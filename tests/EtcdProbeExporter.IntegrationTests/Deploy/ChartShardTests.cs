@@ -3,9 +3,12 @@ using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Tests.Configuration;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the StatefulSet that the chart creates for more than one shard.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartShardTests
 {
     private const string Clusters = "config: { clusters: [{ name: a, endpoints: a:1 }, { name: b, endpoints: b:1 }] }\n";

@@ -1,8 +1,11 @@
 using EtcdProbeExporter.Tests.Configuration;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>A mistake in the values must fail <c>helm install</c>, instead of being ignored or crashing the next pod that starts.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ChartValidationTests
 {
     private const string Deployment = "etcd: { endpoints: [a:2379] }\n";

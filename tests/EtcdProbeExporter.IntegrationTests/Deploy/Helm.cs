@@ -1,7 +1,10 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests;
+using EtcdProbeExporter.Tests.Deploy;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Renders the chart with the real helm binary. No cluster is needed.</summary>
 internal static class Helm
@@ -11,9 +14,7 @@ internal static class Helm
     /// <summary>The path where eng/install-test-tools.sh installs helm, which no distribution packages.</summary>
     private static readonly string InstalledPath = Path.Combine(Repository.Root, "artifacts/helm/helm");
 
-    private static readonly string? Binary = File.Exists(InstalledPath) ? InstalledPath
-        : ToolFactAttribute.FindMissingTools(["helm"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count == 0 ? "helm"
-        : null;
+    private static readonly string? Binary = File.Exists(InstalledPath) ? InstalledPath : Tools.Find("helm");
 
     /// <summary>The reason to skip tests that need helm, or null if helm is available.</summary>
     public static string? SkipReason => Binary is null ? "needs helm: run ./eng/install-test-tools.sh" : null;

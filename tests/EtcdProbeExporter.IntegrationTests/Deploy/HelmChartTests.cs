@@ -1,11 +1,16 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Tests;
 using EtcdProbeExporter.Tests.Configuration;
+using EtcdProbeExporter.Tests.Deploy;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks that the Helm chart produces the same objects as <c>kubectl apply -k</c> and that its other values work.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class HelmChartTests
 {
     private const string Endpoints = "etcd.endpoints={https://10.90.4.97:2379,https://10.90.4.98:2379,https://10.90.4.99:2379}";
@@ -64,7 +69,7 @@ public sealed class HelmChartTests
     public void All_optional_resources_have_the_common_labels_and_the_right_namespace()
     {
         var objects = Helm.TemplateValues(
-            File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/all-values.yaml")),
+            File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.IntegrationTests/Deploy/all-values.yaml")),
             "--set=namespaceOverride=probes,extraManifests=null");
         var monitoring = objects.Where(o => $"{o["apiVersion"]}".StartsWith("monitoring.", StringComparison.Ordinal)
             || o["metadata"]!["labels"]!["grafana_dashboard"] is not null).ToList();
@@ -139,26 +144,6 @@ public sealed class HelmChartTests
             code.Should().Be(0, errors);
             output.Should().Contain("image: \"registry.example.com/etcd-probe-exporter:0.1.0\"");
         });
-    }
-
-    /// <summary>Helm rejects any value that is missing from the schema, including the chart's own defaults.</summary>
-    [Fact]
-    public void Values_schema_covers_every_top_level_value()
-    {
-        var values = Yaml.ParseDocuments(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.yaml"))).Single().AsObject();
-        var schema = JsonNode.Parse(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.schema.json")))!["properties"]!.AsObject();
-
-        schema.Select(p => p.Key).Should().BeEquivalentTo(values.Select(v => v.Key));
-    }
-
-    [Fact]
-    public void Chart_version_matches_the_project_version()
-    {
-        var version = Regex.Match(File.ReadAllText(Path.Combine(Repository.Root, "Directory.Build.props")), "<VersionPrefix>(.+)</")
-            .Groups[1].Value;
-
-        Regex.Matches(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "Chart.yaml")), "(?m)^(?:appV|v)ersion: (.+)$")
-            .Select(m => m.Groups[1].Value).Should().Equal(version, version);
     }
 
     private static ClusterConfiguration LoadConfiguration(params string[] values) => TestConfigurationLoader.Load(yaml:

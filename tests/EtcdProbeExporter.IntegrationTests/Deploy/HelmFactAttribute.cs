@@ -1,13 +1,13 @@
-namespace EtcdProbeExporter.Tests.Deploy;
+using EtcdProbeExporter.Harness;
 
-/// <summary>
-/// Marks a test that needs helm, and kubectl to compare its output with. It is skipped like <see cref="ToolFactAttribute"/>.
-/// </summary>
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
+
+/// <summary>Marks a test that needs helm, and kubectl to compare its output with. Without them, it is skipped except in CI.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class HelmFactAttribute : FactAttribute
 {
     public HelmFactAttribute()
     {
-        Skip = Environment.GetEnvironmentVariable("CI") == "true" ? null : Helm.SkipReason ?? Kubectl.SkipReason;
+        Skip = Tools.IsCi ? null : Helm.SkipReason ?? Kubectl.SkipReason;
     }
 }

@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests.Deploy;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Renders the files in deploy/kubernetes with the real kubectl binary. No cluster is needed.</summary>
 internal static class Kubectl
@@ -22,7 +24,7 @@ internal static class Kubectl
 
     private static string? FindSkipReason()
     {
-        if (ToolFactAttribute.FindMissingTools(["kubectl"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count > 0)
+        if (Tools.Find("kubectl") is null)
         {
             return "not on PATH: kubectl";
         }

@@ -1,11 +1,13 @@
-namespace EtcdProbeExporter.Tests.Deploy;
+using EtcdProbeExporter.Harness;
 
-/// <summary>Marks a test that needs kubectl. Unlike <see cref="ToolFactAttribute"/>, it also treats an old version as missing.</summary>
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
+
+/// <summary>Marks a test that needs kubectl. If kubectl is missing or too old, the test is skipped except in CI.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class KubectlFactAttribute : FactAttribute
 {
     public KubectlFactAttribute()
     {
-        Skip = Environment.GetEnvironmentVariable("CI") == "true" ? null : Kubectl.SkipReason;
+        Skip = Tools.IsCi ? null : Kubectl.SkipReason;
     }
 }

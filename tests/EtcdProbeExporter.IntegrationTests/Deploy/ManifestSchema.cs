@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.Tests;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>
 /// Finds errors that the Kubernetes API server would reject: unknown kinds, unknown or missing fields, and values of the wrong type.
@@ -10,7 +11,7 @@ namespace EtcdProbeExporter.Tests.Deploy;
 internal static class ManifestSchema
 {
     private static readonly JsonNode Schema = JsonNode.Parse(
-        File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/manifest-schema.json")))!;
+        File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json")))!;
 
     public static IEnumerable<string> Validate(JsonNode manifest)
     {

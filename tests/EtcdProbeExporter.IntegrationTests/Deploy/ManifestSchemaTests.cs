@@ -1,5 +1,10 @@
-namespace EtcdProbeExporter.Tests.Deploy;
+using EtcdProbeExporter.Tests.Deploy;
 
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
+
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class ManifestSchemaTests
 {
     [Theory]

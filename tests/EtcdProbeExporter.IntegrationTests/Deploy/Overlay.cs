@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.Tests;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>A rendered Kubernetes deployment option, with the objects that are applied and the pods that they create.</summary>
 internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IReadOnlyList<JsonNode> Pods)
@@ -27,7 +28,7 @@ internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IRe
         var objects = Kubectl.Kustomize(Path.Combine(directory, name));
         return new Overlay(name, objects, name == Sidecar
             ? [Kubectl.Patch(
-                Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/kubeadm-etcd.yaml"),
+                Path.Combine(Repository.Root, "tests/EtcdProbeExporter.IntegrationTests/Deploy/kubeadm-etcd.yaml"),
                 Path.Combine(directory, name, "patches/etcd+strategic.yaml"))]
             : [.. objects.Select(o => o["spec"]?["template"]).OfType<JsonNode>()]);
     }

@@ -1,10 +1,13 @@
 using System.Text.Json.Nodes;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>
 /// Catches silent errors in the overlays. Kubernetes accepts objects with dangling references, and Prometheus then scrapes nothing.
 /// </summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class OverlayTests
 {
     [Fact]

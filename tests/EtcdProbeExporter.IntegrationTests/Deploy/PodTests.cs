@@ -3,9 +3,12 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Tests.Configuration;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the flags, configuration and privileges with which each overlay starts the exporter.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class PodTests
 {
     [KubectlFact]

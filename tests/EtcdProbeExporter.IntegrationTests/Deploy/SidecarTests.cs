@@ -1,8 +1,11 @@
 using System.Text.RegularExpressions;
 
-namespace EtcdProbeExporter.Tests.Deploy;
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks that the sidecar does not change how the kubelet and users interact with the etcd container.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
 public sealed class SidecarTests
 {
     /// <summary>

@@ -52,7 +52,7 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
 
         await HelmAsync(
             "restricted", "upgrade", "probe", Chart,
-            "--values=" + Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/all-values.yaml"));
+            "--values=" + Path.Combine(Repository.Root, "tests/EtcdProbeExporter.IntegrationTests/Deploy/all-values.yaml"));
 
         await Api.WaitForPodAsync("restricted", "probe-etcd-probe-exporter-journal");
         await HelmAsync("restricted", "rollback", "probe");

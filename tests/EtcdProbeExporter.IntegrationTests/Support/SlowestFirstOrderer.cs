@@ -2,6 +2,7 @@ using EtcdProbeExporter.IntegrationTests.Alerting;
 using EtcdProbeExporter.IntegrationTests.Cli;
 using EtcdProbeExporter.IntegrationTests.Connections;
 using EtcdProbeExporter.IntegrationTests.Degradation;
+using EtcdProbeExporter.IntegrationTests.Deploy;
 using EtcdProbeExporter.IntegrationTests.Hosting;
 using EtcdProbeExporter.IntegrationTests.Kubernetes;
 using EtcdProbeExporter.IntegrationTests.Membership;
@@ -34,6 +35,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
         testCollections.OrderBy(c => Array.FindIndex(SlowTestClasses, m => c.DisplayName.EndsWith($".{m}", StringComparison.Ordinal)) switch
         {
+            < 0 when c.DisplayName == ManifestTests.Name => 0,
             < 0 => SlowTestClasses.Length,
             var index => index,
         });

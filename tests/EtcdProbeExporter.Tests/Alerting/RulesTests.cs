@@ -10,31 +10,30 @@ namespace EtcdProbeExporter.Tests.Alerting;
 /// <summary>Tests the invariants of all rules. The promtool tests and fault-injection runs check that the alerts fire correctly.</summary>
 public sealed class RulesTests
 {
-    private static readonly string[] ExpectedAlerts =
+    /// <summary>Users' routes and silences refer to these names. A new alert does not need an entry.</summary>
+    private static readonly string[] ReleasedAlerts =
     [
-        "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdFaultToleranceExhausted", "EtcdEndpointWriteStalled",
-        "EtcdEndpointDown", "EtcdEndpointReadStalled",
-        "EtcdSplitBrain", "EtcdStaleLeader", "EtcdNoLeader", "EtcdFrequentLeaderChanges", "EtcdTermDivergence", "EtcdConsistencyViolation",
-        "EtcdAlarmNoSpace", "EtcdAlarmCorrupt", "EtcdMemberListMismatch", "EtcdLearnerLagging", "EtcdCertificateExpiring",
-            "EtcdProbeSlowWrites",
-        "EtcdWriteErrorBudgetBurn", "EtcdWalFsyncSlow", "EtcdBackendCommitSlow", "EtcdDiskStalled", "EtcdHeartbeatsLate",
-            "EtcdPeerNetworkSlow",
-        "EtcdDatabaseQuotaLow", "EtcdProbeExporterDown", "EtcdProbeStale", "EtcdWatchStalled", "EtcdProbeInternalError",
-            "EtcdProbeBucketsMissing", "EtcdProbeWatchdog",
-        "EtcdWriteLatencyBudgetBurn", "EtcdDatabaseFillingUp", "EtcdDatabaseFragmented", "EtcdWatchersSlow", "EtcdSnapshotSendFailing",
-            "EtcdVersionsDiffer", "EtcdLeaseFailing", "EtcdLargePacketsLost", "EtcdProbeConfigRefused", "EtcdBackupOld", "EtcdBackupSmall",
-            "EtcdDatabaseGrowing", "EtcdWatchStarved", "EtcdProbeDiskSlow", "EtcdDiskSpaceLow", "EtcdProbeExporterIsolated",
-        "EtcdProbeShardMissing", "EtcdProbeShardsDisagree", "EtcdOpenFilesHigh",
+        "EtcdAlarmCorrupt", "EtcdAlarmNoSpace", "EtcdBackendCommitSlow", "EtcdBackupOld", "EtcdBackupSmall", "EtcdCertificateExpiring",
+        "EtcdClusterReadsFailing", "EtcdClusterWritesFailing", "EtcdConsistencyViolation", "EtcdDatabaseFillingUp",
+        "EtcdDatabaseFragmented", "EtcdDatabaseGrowing", "EtcdDatabaseQuotaLow", "EtcdDiskSpaceLow", "EtcdDiskStalled", "EtcdEndpointDown",
+        "EtcdEndpointReadStalled", "EtcdEndpointWriteStalled", "EtcdFaultToleranceExhausted", "EtcdFrequentLeaderChanges",
+        "EtcdHeartbeatsLate", "EtcdLargePacketsLost", "EtcdLearnerLagging", "EtcdLeaseFailing", "EtcdMemberListMismatch", "EtcdNoLeader",
+        "EtcdOpenFilesHigh", "EtcdPeerNetworkSlow", "EtcdProbeBucketsMissing", "EtcdProbeConfigRefused", "EtcdProbeDiskSlow",
+        "EtcdProbeExporterDown", "EtcdProbeExporterIsolated", "EtcdProbeInternalError", "EtcdProbeShardMissing", "EtcdProbeShardsDisagree",
+        "EtcdProbeSlowWrites", "EtcdProbeStale", "EtcdProbeWatchdog", "EtcdQuorumLost", "EtcdSnapshotSendFailing", "EtcdSplitBrain",
+        "EtcdStaleLeader", "EtcdTermDivergence", "EtcdVersionsDiffer", "EtcdWalFsyncSlow", "EtcdWatchStalled", "EtcdWatchStarved",
+        "EtcdWatchersSlow", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn",
     ];
 
+    private static IEnumerable<string> AlertNames => AlertCatalog.All.Select(alert => alert.Name).Distinct();
+
     [Fact]
-    public void Rule_files_define_exactly_the_expected_alerts() =>
-        RuleFiles.Alerts.Select(a => a.Alert).Distinct().Should().BeEquivalentTo(ExpectedAlerts);
+    public void Released_alerts_keep_their_names() => RuleFiles.Alerts.Select(a => a.Alert).Should().Contain(ReleasedAlerts);
 
     [Fact]
     public void Alerts_and_runbooks_match_one_to_one() =>
         Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
-            .Should().BeEquivalentTo(ExpectedAlerts.Concat(["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms"]));
+            .Should().BeEquivalentTo(AlertNames.Concat(["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms"]));
 
     [Fact]
     public void Every_alert_has_a_severity_a_summary_a_description_and_links() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
@@ -95,7 +94,7 @@ public sealed class RulesTests
     [Fact]
     public void Runbooks_contain_all_required_sections()
     {
-        foreach (var alert in ExpectedAlerts)
+        foreach (var alert in AlertNames)
         {
             File.ReadLines(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md"))
                 .Where(line => line.StartsWith("## ", StringComparison.Ordinal) || line == $"# {alert}").Should()
@@ -109,7 +108,7 @@ public sealed class RulesTests
     {
         // The shell functions in Platforms.md set the first three. NODE is guarded when the page is rendered.
         string[] shared = ["UNIT", "MANIFEST", "PARKED", "NODE"];
-        foreach (var alert in ExpectedAlerts)
+        foreach (var alert in AlertNames)
         {
             var page = File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md"));
             var exported = Regex.Matches(page, @"(?<=export (?:[A-Z_]+=\S+ )*)[A-Z_]+(?==)").Select(m => m.Value).ToHashSet();

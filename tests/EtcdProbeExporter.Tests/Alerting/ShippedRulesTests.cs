@@ -1,27 +1,15 @@
 using System.Reflection;
 using EtcdProbeExporter.Alerting;
-using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
-/// <summary>The rules directory must match the default output of the <c>rules</c> subcommand. UPDATE_REFERENCE=1 regenerates it.</summary>
+/// <summary>The rules directory must match the default output of the <c>rules</c> subcommand.</summary>
 public sealed class ShippedRulesTests
 {
-    private const string ManifestFileName = "prometheusrule.yaml";
-
     [Fact]
-    public void Rules_directory_matches_the_generated_files()
+    public void Rules_subcommand_writes_exactly_the_files_in_the_rules_directory()
     {
         var generated = ShippedFiles.Generate(RuleValues.Default);
-        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
-        {
-            foreach (var (path, content) in generated
-                .Where(file => file.Path.EndsWith(".rules.yml", StringComparison.Ordinal) || file.Path == ManifestFileName))
-            {
-                File.WriteAllText(Path.Combine(RuleFiles.RulesDirectory, path), content);
-            }
-        }
-
         var checkedIn = Directory.GetFiles(RuleFiles.RulesDirectory, "*", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(RuleFiles.RulesDirectory, file))
             .Where(file => !file.StartsWith("tests/", StringComparison.Ordinal));
@@ -29,23 +17,8 @@ public sealed class ShippedRulesTests
         generated.Select(file => file.Path).Should().OnlyHaveUniqueItems().And.BeEquivalentTo(checkedIn);
         foreach (var (path, content) in generated)
         {
-            content.Should().Be(
-                File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, path)), "{0} is generated (UPDATE_REFERENCE=1 regenerates it)",
-                path);
+            content.Should().Be(File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, path)), "./eng/generate.sh updates {0}", path);
         }
-    }
-
-    [Fact]
-    public void Deployed_manifest_matches_the_generated_manifest()
-    {
-        var deployed = Path.Combine(Repository.Root, "deploy/kubernetes", ManifestFileName);
-        var generated = ShippedFiles.Generate(RuleValues.Default).Single(file => file.Path == ManifestFileName).Content;
-        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
-        {
-            File.WriteAllText(deployed, generated);
-        }
-
-        File.ReadAllText(deployed).Should().Be(generated, "UPDATE_REFERENCE=1 regenerates it");
     }
 
     /// <summary>Findings refer to alerts through these fields.</summary>
@@ -63,18 +36,8 @@ public sealed class ShippedRulesTests
     }
 
     [Fact]
-    public void Templates_are_valid_YAML_and_generated_files_have_no_placeholders()
-    {
-        foreach (var (name, template) in AlertCatalog.Files)
-        {
-            var yaml = new YamlStream();
-            yaml.Load(new StringReader(template));
-
-            yaml.Documents[0].RootNode["groups"].Should().BeOfType<YamlSequenceNode>().Which.Children.Should().NotBeEmpty(name);
-        }
-
+    public void Generated_files_have_no_placeholders() =>
         ShippedFiles.Generate(RuleValues.Default).Should().OnlyContain(file => !file.Path.EndsWith("ml") || !file.Content.Contains("${"));
-    }
 
     [Fact]
     public void Alert_setting_keys_start_with_the_alert_name() => AlertCatalog.All.Should().AllSatisfy(alert =>

@@ -1,5 +1,6 @@
-using System.Diagnostics;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using System.Text;
 using EtcdProbeExporter.Common.Files;
 
 namespace EtcdProbeExporter.Tests.Common.Files;
@@ -40,15 +41,11 @@ public sealed class RegularFileTests : IDisposable
         RegularFile.ReadAllText(Path.Combine(_directory, "empty")).Should().BeEmpty();
     }
 
-    [ToolFact("mkfifo")]
+    [Fact]
     public void Fifo_is_rejected_without_blocking_even_through_a_symbolic_link()
     {
         var pipe = Path.Combine(_directory, "pipe");
-        using (var mkfifo = Process.Start("mkfifo", pipe))
-        {
-            mkfifo.WaitForExit();
-        }
-
+        MakeFifo(Encoding.UTF8.GetBytes(pipe + "\0"), (uint)(UnixFileMode.UserRead | UnixFileMode.UserWrite)).Should().Be(0);
         File.CreateSymbolicLink(Path.Combine(_directory, "link"), pipe);
 
         GetReadError(pipe).Should().Be("not a regular file");
@@ -105,6 +102,9 @@ public sealed class RegularFileTests : IDisposable
     [Fact]
     public void File_that_reports_no_size_is_read_completely() =>
         RegularFile.ReadAllText("/proc/self/status").Should().StartWith("Name:").And.Contain("\nnonvoluntary_ctxt_switches:");
+
+    [DllImport("libc", EntryPoint = "mkfifo")]
+    private static extern int MakeFifo(byte[] path, uint mode);
 
     private static string GetReadError(string path) => Assert.ThrowsAny<IOException>(() => RegularFile.ReadAllText(path)).Message;
 

@@ -1,0 +1,14 @@
+using EtcdProbeExporter.Generator;
+
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
+
+[Collection(ManifestTests.Name)]
+[Trait("EachRelease", "no")]
+[Trait("Run", "quick")]
+public sealed class GeneratedManifestTests
+{
+    [HelmFact]
+    public void Files_generated_from_the_chart_are_current() =>
+        GeneratedFiles.All.Where(file => file.NeedsHelm).Should().NotBeEmpty().And.AllSatisfy(file =>
+            File.ReadAllText(file.FullPath).Should().Be(file.Generate(), "./eng/generate.sh must be run to update {0}", file.Path));
+}
