@@ -31,7 +31,6 @@ public static class GeneratedFiles
         new($"{ChartDirectory}/files/settings.json", () => ChartJson.Format(ChartSettings.Generate()) + "\n"),
         GeneratedFile.CreatePartial($"{ChartDirectory}/values.schema.json", ChartSchema.Update),
 
-        new("deploy/kubernetes/prometheusrule.yaml", () => RuleGenerator.GenerateManifest(RuleValues.Default)),
         new("deploy/kubernetes/k3s/election-timeout.yaml", Distributions.GenerateElectionTimeoutPatch),
         new("deploy/kubernetes/operator/prometheusrule.yaml", OperatorManifests.GenerateRules),
 
