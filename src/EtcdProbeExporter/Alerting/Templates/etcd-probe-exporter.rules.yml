@@ -37,6 +37,7 @@ groups:
           otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count. The range bridges
       # restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are expected.
+      ## The description repeats the first step instead of using ${do_now}, so that the metric in it gets the selector.
       - alert: EtcdProbeShardMissing
         expr: |-
           label_replace(

@@ -21,7 +21,7 @@ series_labels: [job, instance, cluster_labels, etcd_endpoint]
 alert_labels: [cluster_labels, etcd_endpoint, etcd_member, node]
 
 # The labels that identify one set of shards. All releases of the Helm chart share a job, so the Prometheus Operator's namespace and service
-# labels are needed too. The exporter's own series have no etcd_cluster label, but they have the other cluster_labels.
+# labels are needed too. The exporter's own series have no etcd_cluster label, but they can have the other cluster_labels.
 shard_labels: [job, namespace, service, cluster_labels]
 
 # Arguments for label_replace. The Helm chart overwrites the namespace label of every alert, and a rule fails if two of its alerts end up with
