@@ -58,7 +58,7 @@ public sealed partial class ArchitectureTests
         var text = File.ReadAllText(Path.Combine(Repository.Root, document));
 
         var missingFiles = FileInBackticks().Matches(text).Select(match => match.Groups[1].Value)
-            .Where(name => !paths.Exists(path => path.EndsWith($"/{name}", StringComparison.Ordinal)));
+            .Where(name => !paths.Exists(path => $"/{path}".EndsWith($"/{name}", StringComparison.Ordinal)));
         var missingTypes = TypeInBackticks().Matches(text).Select(match => match.Groups[1].Value)
             .Where(name => !name.Split('.').All(words.Contains));
 

@@ -1,4 +1,4 @@
-using System.Text.Json;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.FaultInjection.Remediation;
 
@@ -15,13 +15,11 @@ public sealed class RemediationExecutorTests
 
     [Fact]
     public void Every_step_that_changes_something_is_supported() =>
-        Causes.Select(c => new ReportedStep(ToJsonValue(c.Action), ToJsonValue(c.Target), null)).Where(step => !step.IsPassive)
+        Causes.Select(c => new ReportedStep(c.Action.Label(), c.Target.Label(), null)).Where(step => !step.IsPassive)
             .Should().NotBeEmpty().And.OnlyContain(step => RemediationExecutor.Supports(step.Action, step.Target));
 
     [Fact]
     public void Every_disruptive_step_and_no_other_is_recognized_from_its_text() => Causes.Select(c => (
             c.Name, IsRecognized: ReportedStep.FromText("a:1", c.StepTemplate).IsDisruptive, c.IsDisruptive))
         .Should().Contain(c => c.IsDisruptive).And.OnlyContain(c => c.IsRecognized == c.IsDisruptive);
-
-    private static string ToJsonValue(Enum value) => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
 }

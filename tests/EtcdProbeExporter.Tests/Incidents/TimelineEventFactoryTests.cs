@@ -129,8 +129,8 @@ public sealed class TimelineEventFactoryTests
         var splitBrain = new SplitBrainStatus(Enum.Parse<SplitBrainState>(state), Instant.Origin, "evidence", [], null);
         var conflicting = Healthy with { SplitBrain = splitBrain };
 
-        FormatEvents(Healthy, conflicting).Should().Equal($"Verdict none>{splitBrain.State.Label()}: {text}");
-        FormatEvents(conflicting, Healthy).Should().Equal($"Verdict {splitBrain.State.Label()}>none: the leadership conflict is resolved");
+        FormatEvents(Healthy, conflicting).Should().Equal($"SplitBrain none>{splitBrain.State.Label()}: {text}");
+        FormatEvents(conflicting, Healthy).Should().Equal($"SplitBrain {splitBrain.State.Label()}>none: the leadership conflict is resolved");
         TimelineEventFactory.FromInitialState(Diagnosis.Diagnose(conflicting)).Select(e => e.Text).Should().Equal(text);
     }
 

@@ -44,13 +44,13 @@ public sealed class CauseDefinitionTests
         definition.StepTemplate.Should().NotBeEmpty();
         if (definition.Action != RemediationAction.Investigate)
         {
-            // The verbs are public JSON values. For two of them, the runbooks use the standard term instead.
             var verb = definition.Action switch
             {
                 RemediationAction.RestoreConnectivity => "Restore",
                 RemediationAction.ReduceLoad => "Reduce",
-                var other =>
-                other.ToString()
+                RemediationAction.Reconfigure => "Correct",
+                RemediationAction.ReclaimSpace => "Free",
+                var other => other.ToString(),
             };
             definition.StepTemplate.Should().StartWith(verb, definition.Name);
         }
