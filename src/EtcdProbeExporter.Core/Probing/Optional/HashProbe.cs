@@ -5,9 +5,8 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Monitoring;
+namespace EtcdProbeExporter.Probing.Optional;
 
 /// <summary>
 /// Compares the data hashes of all members. A mismatch is reported only if a second comparison confirms it, because a single comparison can

@@ -1,13 +1,13 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Monitoring;
+namespace EtcdProbeExporter.Tests.Probing.Optional;
 
 /// <summary>Tests when a CORRUPT alarm causes a hash comparison, and how long the result applies.</summary>
 public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable

@@ -5,10 +5,8 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Monitoring;
+namespace EtcdProbeExporter.Probing.Optional;
 
 /// <summary>
 /// Performs a TLS handshake with a member's https peer URL: repeatedly while its client port is unresponsive, and once after each
