@@ -4,7 +4,7 @@ stryker-config:
   configuration: Debug
   mutate:
     - Health/**/*.cs
-    - Monitoring/ClusterStateLogger.cs
+    - Monitoring/StateChangeLogger.cs
     - Etcd/*.cs
     - Etcd/Sampling/*.cs
   # Runs the tests of the mutated code and of its consumers. Tests that take seconds, measure time or start processes (simulations,

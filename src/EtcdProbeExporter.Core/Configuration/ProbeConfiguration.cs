@@ -37,7 +37,7 @@ internal sealed record ProbeConfiguration
     public int LargeValueEvery { get; init; } = 10;
 
     /// <summary>The key prefix that is read once a minute to measure watch latency under read load, or null to disable this.</summary>
-    public string? ReadBesideWatch { get; init; }
+    public string? WatchLoadPrefix { get; init; }
 
     /// <summary>How often to compare the members' hashes, or zero to disable the comparison.</summary>
     public TimeSpan HashCheckInterval { get; init; }

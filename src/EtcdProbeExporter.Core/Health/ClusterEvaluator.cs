@@ -79,7 +79,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             Violations = _violations,
             PreviousClusterId = _previousClusterId,
             Restores = _restores,
-            Changes = new ClusterStateChanges(leadershipChanges, consistency.All)
+            Changes = new StateChanges(leadershipChanges, consistency.All)
             {
                 Restore = consistency.Restore,
                 ClusterIdChange = idChange,

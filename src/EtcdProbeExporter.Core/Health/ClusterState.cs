@@ -14,7 +14,7 @@ internal sealed record ClusterState(
     ClusterSnapshot Probes, IReadOnlyList<EndpointHealth> Endpoints, ClusterView View, SplitBrainStatus SplitBrain)
 {
     /// <summary>The changes that this evaluation added to the history of the cluster.</summary>
-    public ClusterStateChanges Changes { get; init; } = ClusterStateChanges.None;
+    public StateChanges Changes { get; init; } = StateChanges.None;
 
     /// <summary>The last few consistency violations detected since startup, oldest first.</summary>
     public IReadOnlyList<RecordedViolation> Violations { get; init; } = [];
@@ -82,9 +82,9 @@ internal sealed record RecordedViolation(DateTimeOffset At, ConsistencyViolation
 internal sealed record RecordedRestore(DateTimeOffset At, SnapshotRestore Restore);
 
 /// <summary>The changes that one evaluation added to the history of a cluster.</summary>
-internal sealed record ClusterStateChanges(LeadershipChanges Leadership, IReadOnlyList<ConsistencyViolation> Violations)
+internal sealed record StateChanges(LeadershipChanges Leadership, IReadOnlyList<ConsistencyViolation> Violations)
 {
-    public static readonly ClusterStateChanges None = new(LeadershipChanges.None, []);
+    public static readonly StateChanges None = new(LeadershipChanges.None, []);
 
     /// <summary>Whether any of the changes increments a counter.</summary>
     public bool AffectsCounters => Violations.Count > 0

@@ -37,7 +37,7 @@ internal sealed partial class ClusterMonitor : IDisposable
     private readonly EvaluationTiming _timing;
     private readonly ClusterProber _prober;
     private readonly ClusterEvaluator _evaluator;
-    private readonly ClusterStateLogger _stateLogger;
+    private readonly StateChangeLogger _stateLogger;
     private readonly MemberMetricsSampler _sampler;
     private readonly PeerPortProbe _peerPortProbe;
     private readonly HashProbe _hashProbe;
@@ -65,7 +65,7 @@ internal sealed partial class ClusterMonitor : IDisposable
         _pauseGate = new PauseGate(_time, cluster.Pauses);
         _steadyStateGate = new SteadyStateGate(cluster.Limits.SteadyEvaluations, cluster.Probe.Interval);
         _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft);
-        _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
+        _stateLogger = new StateChangeLogger(cluster.Name, cluster.LoggerFactory);
         _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
         _sampler = new MemberMetricsSampler(cluster);
         _peerPortProbe = new PeerPortProbe(cluster);

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Probing;
 
 /// <summary>
 /// Runs all probes of one configured cluster: an <see cref="EndpointProber"/> for each endpoint, and the cluster probe
-/// (<see cref="FailoverProber"/>). Results are published as <see cref="ProbeEvent"/>s and can be read at any time as a
+/// (<see cref="FailoverProbe"/>). Results are published as <see cref="ProbeEvent"/>s and can be read at any time as a
 /// <see cref="ClusterSnapshot"/>.
 /// </summary>
 /// <remarks>Endpoints can be added and removed while the probes run, but only by one thread at a time.</remarks>
@@ -29,7 +29,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly ProbeObserver _observer;
     private readonly ProbeTimetable _timetable;
     private readonly StartBarrier _startBarrier;
-    private readonly FailoverProber _clusterProbe;
+    private readonly FailoverProbe _clusterProbe;
     private readonly LoopGroup _loops;
     private readonly ResultExpiry _snapshotExpiry;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
@@ -47,7 +47,7 @@ internal sealed class ClusterProber : IDisposable
         _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
-        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
+        _clusterProbe = new FailoverProbe(cluster, _timetable, _observer, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
             StartEndpoint(address, EndpointSource.Configured);

@@ -15,7 +15,7 @@ internal sealed class EndpointRequests
     private readonly MemberListProbe _memberList;
     private readonly UnsupportedOperations _unsupported;
     private readonly TimeProvider _time;
-    private readonly KeyProbe _keyProbe;
+    private readonly ProbeKeyClient _keyProbe;
 
     public EndpointRequests(ClusterContext cluster, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
@@ -24,11 +24,11 @@ internal sealed class EndpointRequests
         _member = member;
         _memberList = memberList;
         _unsupported = unsupported;
-        _keyProbe = new KeyProbe(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
-        GuardedPut = new GuardedPut(cluster, _keyProbe, member.Endpoint);
+        _keyProbe = new ProbeKeyClient(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
+        ClusterIdVerifier = new ClusterIdVerifier(cluster, _keyProbe, member.Endpoint);
     }
 
-    public GuardedPut GuardedPut { get; }
+    public ClusterIdVerifier ClusterIdVerifier { get; }
 
     /// <summary>
     /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
@@ -50,7 +50,7 @@ internal sealed class EndpointRequests
         ProbeOperation operation, EtcdClient client, CancellationToken cancellationToken, bool isValidation = false) =>
         SendAndRecordAsync(operation, client, () => operation switch
         {
-            ProbeOperation.Put => GuardedPut.PutAsync(client, cancellationToken),
+            ProbeOperation.Put => ClusterIdVerifier.PutAsync(client, cancellationToken),
             ProbeOperation.Get => _keyProbe.GetLinearizableAsync(client, cancellationToken),
             ProbeOperation.GetLocal => _keyProbe.GetLocalAsync(client, cancellationToken),
             _ => GetStatusAsync(client, isValidation, cancellationToken),

@@ -14,13 +14,13 @@ internal sealed class EvaluationSequence : IDisposable
 {
     private readonly StringWriter _text = new();
     private readonly LineLoggerProvider _provider;
-    private readonly ClusterStateLogger _log;
+    private readonly StateChangeLogger _log;
     private double _now = 10;
 
     public EvaluationSequence()
     {
         _provider = new LineLoggerProvider(_text, new LogConfiguration(), TimeProvider.System);
-        _log = new ClusterStateLogger("prod", new LoggerFactory([_provider]));
+        _log = new StateChangeLogger("prod", new LoggerFactory([_provider]));
     }
 
     public ClusterEvaluator Evaluator { get; } = new(TimeSpan.FromSeconds(3));

@@ -182,7 +182,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
     public void Restore_or_cluster_ID_change_is_not_a_leader_change_or_term_increase()
     {
         _sequence.Evaluate(1, EvaluationSequence.AllMembers(1, 7, 270)).Changes.Should()
-            .Match<ClusterStateChanges>(o => o.Restore == null && o.ClusterIdChange == null);
+            .Match<StateChanges>(o => o.Restore == null && o.ClusterIdChange == null);
 
         var restored = _sequence.Evaluate(1, EvaluationSequence.AllMembers(3, 2, 36)).Changes;
         (restored.Restore is not null, restored.Leadership.LeaderChanged, restored.Leadership.TermIncreased).Should()

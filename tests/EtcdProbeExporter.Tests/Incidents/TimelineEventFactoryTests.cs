@@ -104,7 +104,7 @@ public sealed class TimelineEventFactoryTests
             .Equal("Leader m1:2379 m1>m1: m1 is the leader at term 2");
         FormatEvents(leaderless, nameless).Should().Equal("Leader >ab: ab is the leader at term 7");
         FormatEvents(first, leaderless with { View = leaderless.View with { HasLeader = null } }).Should().BeEmpty("the leader is unknown");
-        FormatEvents(first, first, ClusterStateChanges.None with { Leadership = LeadershipChanges.None with { TermIncreased = true } })
+        FormatEvents(first, first, StateChanges.None with { Leadership = LeadershipChanges.None with { TermIncreased = true } })
             .Should().Equal(
             "Term: the term increased to 2, and m1 is still the leader");
     }
@@ -115,7 +115,7 @@ public sealed class TimelineEventFactoryTests
         var before = HistoryRecorder.CreateCluster(leader: 1);
         var electing = before with { View = before.View with { Leader = before.View.Leader! with { Term = 1 } } };
 
-        FormatEvents(before, electing, ClusterStateChanges.None with { Leadership = LeadershipChanges.None with { TermIncreased = true } })
+        FormatEvents(before, electing, StateChanges.None with { Leadership = LeadershipChanges.None with { TermIncreased = true } })
             .Should().Equal(
             "Term: the term increased to 2, and the last agreed leader was m1 at term 1");
     }
@@ -188,7 +188,7 @@ public sealed class TimelineEventFactoryTests
     [Fact]
     public void Restores_violations_and_credential_errors_produce_events()
     {
-        var changes = ClusterStateChanges.None with
+        var changes = StateChanges.None with
         {
             Violations = [new ConsistencyViolation(ViolationKind.LostWrite, "a write was lost")],
             Restore = new SnapshotRestore(7, 2, 270, 36),
@@ -232,10 +232,10 @@ public sealed class TimelineEventFactoryTests
         Endpoints = [.. state.Endpoints.Select(e => e with { EnteredAt = At(seconds) })],
     };
 
-    private static List<string> FormatEvents(ClusterState before, ClusterState current, ClusterStateChanges? changes = null) =>
+    private static List<string> FormatEvents(ClusterState before, ClusterState current, StateChanges? changes = null) =>
     [
         .. TimelineEventFactory.FromChanges(
-            Diagnosis.Diagnose(before), Diagnosis.Diagnose(current with { Changes = changes ?? ClusterStateChanges.None })).Select(e =>
+            Diagnosis.Diagnose(before), Diagnosis.Diagnose(current with { Changes = changes ?? StateChanges.None })).Select(e =>
             $"{e.Kind}{(e.Endpoint is null ? "" : $" {e.Endpoint}")}"
                 + $"{(e.Before is null && e.After is null ? "" : $" {e.Before}>{e.After}")}: {e.Text}"),
     ];

@@ -129,7 +129,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
     [Fact]
     public async Task Term_change_is_counted_per_endpoint_while_the_endpoint_is_probed()
     {
-        var termChange = new ClusterStateChanges(LeadershipChanges.None with { TermIncreasedEndpoints = ["m1:2379"] }, []);
+        var termChange = new StateChanges(LeadershipChanges.None with { TermIncreasedEndpoints = ["m1:2379"] }, []);
         _instruments.OnProbeEvent(Endpoints[1], new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(new()), Endpoints[1]));
 
         ReportChanges(termChange);
@@ -148,9 +148,9 @@ public sealed class ClusterInstrumentsTests : IDisposable
     public async Task Leadership_changes_and_violations_accumulate_across_evaluations()
     {
         var violation = new ConsistencyViolation(ViolationKind.LostWrite, "gone");
-        ReportChanges(new ClusterStateChanges(new LeadershipChanges(true, true, TimeSpan.FromSeconds(2), []), [violation, violation]));
+        ReportChanges(new StateChanges(new LeadershipChanges(true, true, TimeSpan.FromSeconds(2), []), [violation, violation]));
         ReportChanges(
-            new ClusterStateChanges(LeadershipChanges.None, [new ConsistencyViolation(ViolationKind.HashMismatch, "different data")]));
+            new StateChanges(LeadershipChanges.None, [new ConsistencyViolation(ViolationKind.HashMismatch, "different data")]));
 
         var series = await GetSeriesAsync();
 
@@ -180,7 +180,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
     {
         using var other = new ClusterInstruments(_metrics, new ClusterConfiguration { Name = "other", Endpoints = Endpoints });
         other.Update(TestClusters.Healthy());
-        ReportChanges(ClusterStateChanges.None);
+        ReportChanges(StateChanges.None);
         _metrics.Refresh();
 
         _instruments.Update(TestClusters.Healthy() with { View = null! });
@@ -192,7 +192,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
             .And.NotContainKeys(
                 "etcd_probe_cluster_writable{etcd_cluster=prod}", $"etcd_probe_in_flight_seconds{{{Labels},operation=put}}");
 
-        ReportChanges(ClusterStateChanges.None);
+        ReportChanges(StateChanges.None);
 
         _metrics.Refresh();
         (await GetSeriesAsync()).Should().Contain($"etcd_probe_in_flight_seconds{{{Labels},operation=put}}", 0);
@@ -212,7 +212,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
     [Fact]
     public async Task Closing_an_endpoint_removes_its_series()
     {
-        ReportChanges(ClusterStateChanges.None);
+        ReportChanges(StateChanges.None);
         _metrics.Refresh();
 
         _instruments.OnProbeEvent(Endpoints[0], new ProbeEvent.ProbingStopped());
@@ -272,7 +272,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
         Detail = "",
     };
 
-    private void ReportChanges(ClusterStateChanges changes) => _instruments.Update(TestClusters.HungLeader() with { Changes = changes });
+    private void ReportChanges(StateChanges changes) => _instruments.Update(TestClusters.HungLeader() with { Changes = changes });
 
     /// <summary>Reports an event and returns the change in each affected series. A histogram is represented by its count.</summary>
     private async Task<Dictionary<string, double>> GetDeltasAsync(ProbeEvent probeEvent)

@@ -9,9 +9,9 @@ namespace EtcdProbeExporter.Tests.Monitoring;
 public sealed class DiscoveryLogTests : IDisposable
 {
     private readonly RecordingLoggerFactory _logger = new();
-    private readonly ClusterStateLogger _log;
+    private readonly StateChangeLogger _log;
 
-    public DiscoveryLogTests() => _log = new ClusterStateLogger("prod", _logger);
+    public DiscoveryLogTests() => _log = new StateChangeLogger("prod", _logger);
 
     public void Dispose() => _logger.Dispose();
 

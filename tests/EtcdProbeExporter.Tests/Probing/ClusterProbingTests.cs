@@ -80,7 +80,7 @@ public sealed class ClusterProbingTests
     [InlineData(FailureReason.Connect, FailureReason.Connect, FailureReason.Tls)]
     internal void Most_informative_failure_is_selected(FailureReason expected, params FailureReason[] failures)
     {
-        FailoverProber.SelectMostInformativeFailure([.. failures.Select(f => ProbeResult.Failed(f, ""))]).Failure.Should().Be(expected);
+        FailoverProbe.SelectMostInformativeFailure([.. failures.Select(f => ProbeResult.Failed(f, ""))]).Failure.Should().Be(expected);
     }
 
     /// <summary>

@@ -27,7 +27,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
-    private readonly KeyProbe _keyProbe = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
+    private readonly ProbeKeyClient _keyProbe = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
     private volatile Outcome? _latest;
@@ -89,7 +89,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
 
     private async Task<Attempt> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var putResult = await new GuardedPut(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken);
+        var putResult = await new ClusterIdVerifier(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken);
         var lastResult = putResult.Succeeded ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
 
         // A known cluster ID shows that the connection carried small requests before the large one.

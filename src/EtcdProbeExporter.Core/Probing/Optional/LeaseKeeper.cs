@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// The first lease, and then one lease per hour, is abandoned and replaced to verify that it expires. Calls must not overlap.
 /// </remarks>
 /// <param name="guardedPut">Ensures that a lease is granted only by the expected cluster.</param>
-internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration options, TimeProvider time)
+internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfiguration options, TimeProvider time)
 {
     public static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromHours(1);
 

@@ -22,7 +22,7 @@ internal sealed class LeaseProbe : IOptionalProbe
     {
         _endpoint = endpoint;
         _getLastPut = getLastPut;
-        _keeper = new LeaseKeeper(endpoint.Requests.GuardedPut, endpoint.Cluster.Probe, endpoint.Cluster.Time);
+        _keeper = new LeaseKeeper(endpoint.Requests.ClusterIdVerifier, endpoint.Cluster.Probe, endpoint.Cluster.Time);
         _keepAlives = endpoint.CreateScheduledProbe(ProbeOperation.Lease, (_, token) => KeepAliveAsync(token), ShouldRun);
     }
 

@@ -13,7 +13,7 @@ internal sealed class OptionalProbes
     {
         var options = endpoint.Cluster.Probe;
         var lease = IsLeaseEnabled(options) ? new LeaseProbe(endpoint, getLastPut) : null;
-        var watchStarvation = options.ReadBesideWatch is { Length: > 0 } ? new WatchStarvationProbe(endpoint) : null;
+        var watchStarvation = options.WatchLoadPrefix is { Length: > 0 } ? new WatchStarvationProbe(endpoint) : null;
         Watch = IsWatchEnabled(options) ? new WatchProbe(endpoint) : null;
         LargeValues = options is { LargeValueEvery: > 0, Write: WriteMode.Put } ? new LargeValueProbe(endpoint) : null;
 

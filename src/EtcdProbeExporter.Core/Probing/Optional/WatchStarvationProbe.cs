@@ -38,7 +38,7 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
     private readonly ILogger _logger = endpoint.Cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-    private readonly ByteString _prefix = ByteString.CopyFromUtf8(endpoint.Cluster.Probe.ReadBesideWatch!);
+    private readonly ByteString _prefix = ByteString.CopyFromUtf8(endpoint.Cluster.Probe.WatchLoadPrefix!);
     private int _pageSize = 500; // The page size that kubectl uses. It is halved if a response exceeds the message size limit.
     private bool _wasStarved;
     private string? _readError;
@@ -150,7 +150,7 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
     {
         if (error is not null && _readError is null)
         {
-            Log.RangeReadsFailed(_logger, _cluster.Probe.ReadBesideWatch!, endpoint.Address.Label, _cluster.Name, error);
+            Log.RangeReadsFailed(_logger, _cluster.Probe.WatchLoadPrefix!, endpoint.Address.Label, _cluster.Name, error);
         }
 
         _readError = error;

@@ -58,12 +58,12 @@ internal static class ProbeSettings
         "Write a 4 KiB value on every Nth put, at most once a minute, to detect network paths that drop large packets. 0 disables this.",
         probe => probe.LargeValueEvery, (probe, every) => probe with { LargeValueEvery = every });
 
-    public static readonly Setting ReadBesideWatch = Group.Add(
+    public static readonly Setting WatchLoadPrefix = Group.Add(
         "probe.read_beside_watch", ValueParsers.Text("text"),
         "Key prefix, such as /registry/pods/, for measuring watch latency under read load. "
             + "For two seconds every minute, ten readers read these keys through every endpoint while a watch on the same connection is timed. "
             + "Disabled by default.",
-        probe => probe.ReadBesideWatch, (probe, keys) => probe with { ReadBesideWatch = keys });
+        probe => probe.WatchLoadPrefix, (probe, keys) => probe with { WatchLoadPrefix = keys });
 
     /// <summary>The minimum is high because HashKV scans every member's entire keyspace. The maximum must fit in a .NET timer.</summary>
     public static readonly Setting HashCheckInterval = Group.Add(

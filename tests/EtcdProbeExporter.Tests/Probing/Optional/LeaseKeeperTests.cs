@@ -42,7 +42,7 @@ public sealed class LeaseKeeperTests : IAsyncLifetime
         };
         var probe = new ProbeConfiguration { Interval = Second, Timeout = Second };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default with { Probe = probe }, _time);
-        _keeper = new LeaseKeeper(new GuardedPut(cluster, new KeyProbe(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
+        _keeper = new LeaseKeeper(new ClusterIdVerifier(cluster, new ProbeKeyClient(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
     }
 
     public async Task DisposeAsync() => await _peer.DisposeAsync();

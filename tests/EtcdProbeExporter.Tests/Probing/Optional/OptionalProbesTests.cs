@@ -16,7 +16,7 @@ public sealed class OptionalProbesTests
         GetEnabledProbes(AllOff with { Lease = true }).Should().Equal(typeof(LeaseProbe));
         GetEnabledProbes(AllOff with { Watch = true }).Should().Equal(typeof(WatchProbe));
         GetEnabledProbes(AllOff with { LargeValueEvery = 1 }).Should().Equal(typeof(LargeValueProbe));
-        GetEnabledProbes(AllOff with { ReadBesideWatch = "/registry" }).Should().Equal(typeof(WatchStarvationProbe));
+        GetEnabledProbes(AllOff with { WatchLoadPrefix = "/registry" }).Should().Equal(typeof(WatchStarvationProbe));
     }
 
     [Theory]

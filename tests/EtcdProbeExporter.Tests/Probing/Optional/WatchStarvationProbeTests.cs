@@ -26,7 +26,7 @@ public sealed class WatchStarvationProbeTests
     public void Measurement_expires_if_it_is_not_replaced(int minutes, bool isReported)
     {
         var time = new ManualTimeProvider();
-        var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { ReadBesideWatch = "/registry/" } };
+        var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { WatchLoadPrefix = "/registry/" } };
         using var endpoint = TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(configuration, time));
         var probe = new WatchStarvationProbe(endpoint);
         var results = new OptionalProbeResults();

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Monitoring;
 /// Writes one log line for each change between evaluations: the leader, the split-brain status and the members involved, consistency
 /// violations, restores and discovered endpoints.
 /// </summary>
-internal sealed partial class ClusterStateLogger(string cluster, ILoggerFactory loggerFactory)
+internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory loggerFactory)
 {
     private readonly ILogger _healthLogger = loggerFactory.CreateLogger(LogCategories.Health);
     private readonly ILogger _discoveryLogger = loggerFactory.CreateLogger(LogCategories.Discovery);

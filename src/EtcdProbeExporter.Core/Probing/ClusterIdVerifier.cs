@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Probing;
 /// name, a load balancer or a reassigned address can point to another cluster. A server that reports no cluster ID (kine, some proxies) is
 /// assumed to be the expected cluster.
 /// </summary>
-internal sealed class GuardedPut(ClusterContext cluster, KeyProbe keyProbe, string endpoint)
+internal sealed class ClusterIdVerifier(ClusterContext cluster, ProbeKeyClient keyProbe, string endpoint)
 {
     public async Task<ProbeResult> PutAsync(EtcdClient client, CancellationToken cancellationToken)
     {

@@ -6,7 +6,7 @@ using Google.Protobuf;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>Sends the put and get requests for one probe key. Endpoint probes and the cluster probe each have their own key.</summary>
-internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
+internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
 {
     /// <summary>
     /// The maximum number of attempts for a conditional put. When several exporters write the same key concurrently, one of them wins each
@@ -24,7 +24,7 @@ internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
     private long _modRevision; // The key's last known mod revision, used by conditional puts.
 
     /// <summary>Writes the key. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
-    /// <param name="requiredConnection">The number of the connection that the request must use. See <see cref="GuardedPut"/>.</param>
+    /// <param name="requiredConnection">The number of the connection that the request must use. See <see cref="ClusterIdVerifier"/>.</param>
     public async Task<ProbeResult> PutAsync(EtcdClient client, int requiredConnection, CancellationToken cancellationToken)
     {
         var target = cluster.Keys.EnsureUnderPrefix(key);

@@ -8,7 +8,7 @@ using Mvccpb;
 
 namespace EtcdProbeExporter.Tests.Probing;
 
-public sealed class KeyProbeTests
+public sealed class ProbeKeyClientTests
 {
     [Fact]
     public async Task Conditional_put_retries_after_another_writer_changes_the_key()
@@ -33,7 +33,7 @@ public sealed class KeyProbeTests
             };
         };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time);
-        var probe = new KeyProbe(cluster, cluster.Keys.Cluster);
+        var probe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
 
         async Task<long?> PutAsync() => (await probe.ConditionalPutAsync(peer.Client, 1, default)).Response?.Revision;
 
@@ -52,7 +52,7 @@ public sealed class KeyProbeTests
         await using var peer = await RecordingServer.StartAsync(time);
         peer.Handlers["Txn"] = _ => new TxnResponse { Header = new ResponseHeader { Revision = 1 } };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time);
-        var probe = new KeyProbe(cluster, cluster.Keys.Cluster);
+        var probe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
         await peer.Client.StatusAsync(TimeSpan.FromSeconds(5), default);
 
         (await probe.ConditionalPutAsync(peer.Client, 1, default)).Failure.Should().Be(FailureReason.Other);

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Probing;
 /// double the memory that a large fleet needs. An endpoint that fronts several members is tried twice, so that the probe also fails over
 /// between those members.
 /// </remarks>
-internal sealed partial class FailoverProber
+internal sealed partial class FailoverProbe
 {
     /// <summary>The lower bound of the hedge delay. A shorter delay can be a slow disk write rather than a hang.</summary>
     private static readonly TimeSpan MinHedgeDelay = TimeSpan.FromMilliseconds(100);
@@ -31,7 +31,7 @@ internal sealed partial class FailoverProber
     private readonly ILogger _logger;
     private readonly ClusterContext _cluster;
     private readonly ProbeObserver _observer;
-    private readonly KeyProbe _keyProbe;
+    private readonly ProbeKeyClient _keyProbe;
     private readonly TimeProvider _time;
     private readonly ResultExpiry _expiry;
     private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
@@ -41,7 +41,7 @@ internal sealed partial class FailoverProber
     /// <param name="getEndpoints">
     /// Returns the current endpoint probers, which provide each endpoint's latest results and its connection.
     /// </param>
-    public FailoverProber(ClusterContext cluster, ProbeTimetable timetable, ProbeObserver observer, Func<List<EndpointProber>> getEndpoints)
+    public FailoverProbe(ClusterContext cluster, ProbeTimetable timetable, ProbeObserver observer, Func<List<EndpointProber>> getEndpoints)
     {
         _cluster = cluster;
         _observer = observer;
@@ -49,7 +49,7 @@ internal sealed partial class FailoverProber
         _time = cluster.Time;
         _expiry = ResultExpiry.ForProbes(cluster);
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-        _keyProbe = new KeyProbe(cluster, cluster.Keys.Cluster);
+        _keyProbe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
         _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
     }
 
@@ -264,7 +264,7 @@ internal sealed partial class FailoverProber
     {
         var label = prober.Endpoint.Address.Label;
         var result = await prober.SendAsync(operation, useNewConnection, client => operation == ProbeOperation.Put
-            ? new GuardedPut(_cluster, _keyProbe, label).PutAsync(client, cancellationToken)
+            ? new ClusterIdVerifier(_cluster, _keyProbe, label).PutAsync(client, cancellationToken)
             : _keyProbe.GetLinearizableAsync(client, cancellationToken));
         return result.Succeeded ? result : result with { Detail = $"{label}: {result.Detail}" };
     }

@@ -9,16 +9,16 @@ using EtcdProbeExporter.Tests.Reports;
 namespace EtcdProbeExporter.Tests.Monitoring;
 
 /// <summary>Tests the exact log lines for cluster state changes, second detail no change is logged twice.</summary>
-public sealed class ClusterStateLoggerTests : IDisposable
+public sealed class StateChangeLoggerTests : IDisposable
 {
     private static readonly LeaderClaim M1 = new(1, "m1", "m1:2379", 7);
     private static readonly LeaderClaim M2 = new(2, "m2", "m2:2379", 8);
     private static readonly LeaderClaim M3 = new(3, "m3", "m3:2379", 7);
 
     private readonly RecordingLoggerFactory _logger = new();
-    private readonly ClusterStateLogger _log;
+    private readonly StateChangeLogger _log;
 
-    public ClusterStateLoggerTests() => _log = new ClusterStateLogger("prod", _logger);
+    public StateChangeLoggerTests() => _log = new StateChangeLogger("prod", _logger);
 
     public void Dispose() => _logger.Dispose();
 
@@ -63,7 +63,7 @@ public sealed class ClusterStateLoggerTests : IDisposable
     public void Cluster_ID_change_restore_and_violations_are_logged()
     {
         LogState(leader: 1);
-        var changes = new ClusterStateChanges(
+        var changes = new StateChanges(
             LeadershipChanges.None,
             [new ConsistencyViolation(ViolationKind.LostWrite, "first detail"),
                 new ConsistencyViolation(ViolationKind.TermRegression, "second detail")])
@@ -83,7 +83,7 @@ public sealed class ClusterStateLoggerTests : IDisposable
     private static SplitBrainStatus CreateStaleLeaderStatus(IReadOnlyList<LeaderClaim> stale, LeaderClaim? leader) =>
         new(SplitBrainState.StaleLeader, Instant.Origin, "why", stale, leader);
 
-    private List<string> LogState(ulong leader, SplitBrainStatus? splitBrain = null, ClusterStateChanges? changes = null) =>
+    private List<string> LogState(ulong leader, SplitBrainStatus? splitBrain = null, StateChanges? changes = null) =>
         WriteAndCapture(
         TestClusters.CreateState(
             [.. Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, leader, term: 7)))],
@@ -91,10 +91,10 @@ public sealed class ClusterStateLoggerTests : IDisposable
 
     private List<string> LogUnresponsiveState() => WriteAndCapture(TestClusters.CreateState([TestClusters.CreateEndpoint(1, null)]), null);
 
-    private List<string> WriteAndCapture(ClusterState state, ClusterStateChanges? changes)
+    private List<string> WriteAndCapture(ClusterState state, StateChanges? changes)
     {
         _logger.Entries.Clear();
-        _log.Write(state with { Changes = changes ?? ClusterStateChanges.None });
+        _log.Write(state with { Changes = changes ?? StateChanges.None });
         return [.. _logger.Lines];
     }
 }
