@@ -15,11 +15,7 @@ internal sealed class ClusterProbingService(ClusterConfiguration cluster, Cluste
     {
         var (context, error) = contexts.Create(cluster, cluster.Probe);
         using var instruments = new ClusterInstruments(metrics, cluster);
-        using var monitor = new ClusterMonitor(
-            context ?? throw new InvalidOperationException(error),
-            state => instruments.Update(state),
-            instruments.OnProbeEvent,
-            instruments.ClearState);
+        using var monitor = new ClusterMonitor(context ?? throw new InvalidOperationException(error), instruments);
         await monitor.RunAsync(stoppingToken);
     }
 }

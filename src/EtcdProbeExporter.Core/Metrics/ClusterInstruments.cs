@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Metrics;
 /// until this instance is disposed, and an endpoint's series exist while it is probed. Reporting an event or a state is thread-safe and
 /// never waits for a scrape. If an update throws, the error is counted and the affected series are removed until an update succeeds.
 /// </summary>
-internal sealed class ClusterInstruments : IDisposable
+internal sealed class ClusterInstruments : IClusterObserver, IDisposable
 {
     private readonly MetricsCollector _metrics;
     private readonly ClusterConfiguration _cluster;
@@ -55,7 +55,6 @@ internal sealed class ClusterInstruments : IDisposable
         deferred.ForEach(update => TryRun(update));
     });
 
-    /// <inheritdoc cref="ProbeObserver"/>
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => PostUpdate(() =>
     {
         if (probeEvent is ProbeEvent.ProbingStarted or ProbeEvent.ProbingStopped && endpoint is not null
@@ -77,6 +76,8 @@ internal sealed class ClusterInstruments : IDisposable
         }
     });
 
+    public void OnEvaluated(ClusterState state) => Update(state, updateFeatures: null);
+
     /// <summary>
     /// Records a new cluster state. A state that increments a counter is applied immediately. Otherwise, the gauges are not updated until
     /// the next scrape, because ten or more evaluations occur between scrapes.
@@ -95,7 +96,7 @@ internal sealed class ClusterInstruments : IDisposable
     });
 
     /// <summary>Removes the series that are derived from the cluster state, until the next state is reported.</summary>
-    public void ClearState() => PostUpdate(RemoveStateSeries);
+    public void OnEvaluationFailed() => PostUpdate(RemoveStateSeries);
 
     public void Dispose() => _metrics.Registry.Updates.Post(() =>
     {

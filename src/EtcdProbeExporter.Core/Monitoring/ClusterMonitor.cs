@@ -19,7 +19,7 @@ namespace EtcdProbeExporter.Monitoring;
 /// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
 /// after every evaluation until the anomaly is gone.
 /// </remarks>
-internal sealed partial class ClusterMonitor : IDisposable
+internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
 {
     /// <summary>
     /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
@@ -31,13 +31,13 @@ internal sealed partial class ClusterMonitor : IDisposable
     private static readonly TimeSpan RecheckTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ClusterContext _cluster;
-    private readonly Action<ClusterState>? _onEvaluated;
-    private readonly Action? _onEvaluationFailed;
+    private readonly IClusterObserver? _observer;
     private readonly TimeProvider _time;
     private readonly EvaluationTiming _timing;
     private readonly ClusterProber _prober;
     private readonly ClusterEvaluator _evaluator;
     private readonly StateChangeLogger _stateLogger;
+    private readonly ProbeOutcomeLogger _outcomeLogger;
     private readonly MemberMetricsSampler _sampler;
     private readonly PeerPortProbe _peerPortProbe;
     private readonly HashProbe _hashProbe;
@@ -50,23 +50,21 @@ internal sealed partial class ClusterMonitor : IDisposable
     private volatile bool _isFirstRoundComplete;
     private bool _isSingleCheck;
 
-    /// <param name="onEvaluated">Called sequentially with each new state. The constructor makes the first call.</param>
-    /// <param name="observers">Receives all probe events.</param>
-    /// <param name="onEvaluationFailed">Called instead of <paramref name="onEvaluated"/> when an evaluation throws.</param>
+    /// <param name="observer">Receives all probe events and states. The constructor already publishes the first state.</param>
+    /// <param name="optionalProbes">The optional probes of each endpoint. The default is <see cref="OptionalProbeCatalog.All"/>.</param>
     public ClusterMonitor(
-        ClusterContext cluster, Action<ClusterState>? onEvaluated = null, ProbeObserver? observers = null,
-        Action? onEvaluationFailed = null)
+        ClusterContext cluster, IClusterObserver? observer = null, IReadOnlyList<OptionalProbeRegistration>? optionalProbes = null)
     {
         _cluster = cluster;
-        _onEvaluated = onEvaluated;
-        _onEvaluationFailed = onEvaluationFailed;
+        _observer = observer;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
         _pauseGate = new PauseGate(_time, cluster.Pauses);
         _steadyStateGate = new SteadyStateGate(cluster.Limits.SteadyEvaluations, cluster.Probe.Interval);
         _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft);
         _stateLogger = new StateChangeLogger(cluster.Name, cluster.LoggerFactory);
-        _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
+        _outcomeLogger = new ProbeOutcomeLogger(cluster.Name, cluster.LoggerFactory);
+        _prober = new ClusterProber(cluster, this, optionalProbes);
         _sampler = new MemberMetricsSampler(cluster);
         _peerPortProbe = new PeerPortProbe(cluster);
         _hashProbe = new HashProbe(cluster, _prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
@@ -112,6 +110,13 @@ internal sealed partial class ClusterMonitor : IDisposable
     public bool IsFirstRoundComplete => _isFirstRoundComplete;
 
     public ClusterState Latest => _latest;
+
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
+    {
+        _observer?.OnProbeEvent(endpoint, probeEvent);
+        _evaluator.OnProbeEvent(endpoint, probeEvent);
+        _outcomeLogger.Write(endpoint, probeEvent);
+    }
 
     public void Dispose() => _prober.Dispose();
 
@@ -181,12 +186,12 @@ internal sealed partial class ClusterMonitor : IDisposable
         catch
         {
             _isFirstRoundComplete = true; // One broken cluster must not keep the exporter from becoming ready.
-            _onEvaluationFailed?.Invoke();
+            _observer?.OnEvaluationFailed();
             throw;
         }
 
-        // An exception in the subscriber or the logger must not stop the evaluations.
-        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _onEvaluated?.Invoke(state));
+        // An exception in the observer or the logger must not stop the evaluations.
+        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _observer?.OnEvaluated(state));
         _latest = state;
         _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
         _cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "state logging").Run(() => _stateLogger.Write(state));

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Probing;
 
@@ -26,10 +28,10 @@ internal sealed class ClusterProber : IDisposable
 
     private readonly ClusterContext _cluster;
     private readonly TimeProvider _time;
-    private readonly ProbeObserver _observer;
+    private readonly IProbeObserver _observer;
+    private readonly IReadOnlyList<OptionalProbeRegistration> _optionalProbes;
     private readonly ProbeTimetable _timetable;
     private readonly StartBarrier _startBarrier;
-    private readonly FailoverProbe _clusterProbe;
     private readonly LoopGroup _loops;
     private readonly ResultExpiry _snapshotExpiry;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
@@ -37,24 +39,26 @@ internal sealed class ClusterProber : IDisposable
     private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
     private Instant? _checkEndedAt; // When the probes of a one-off check last completed, on the unpaused clock.
 
-    public ClusterProber(ClusterContext cluster, ProbeObserver observers)
+    /// <param name="optionalProbes">The optional probes of each endpoint. The default is <see cref="OptionalProbeCatalog.All"/>.</param>
+    public ClusterProber(ClusterContext cluster, IProbeObserver observer, IReadOnlyList<OptionalProbeRegistration>? optionalProbes = null)
     {
         _cluster = cluster;
-        _observer = observers;
+        _observer = observer;
+        _optionalProbes = optionalProbes ?? OptionalProbeCatalog.All;
         _time = cluster.Time;
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
-        _clusterProbe = new FailoverProbe(cluster, _timetable, _observer, () => _endpoints);
+        FailoverExpiry = ResultExpiry.ForProbes(cluster);
+        FailoverProbes = [.. FailoverProbe.GetOperations(cluster.Probe).Select(CreateFailoverProbe)];
         foreach (var address in cluster.Configuration.Endpoints)
         {
             StartEndpoint(address, EndpointSource.Configured);
         }
 
-        _loops.Add(
-            cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), token => _clusterProbe.RunAsync(_startBarrier, token));
+        _loops.Add(cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), RunFailoverProbesAsync);
         _loops.AddRecurring(
             cluster.CreateErrorBoundary(ExporterComponent.Connection, "credential reload"),
             RefreshCredentialsAsync,
@@ -62,7 +66,13 @@ internal sealed class ClusterProber : IDisposable
     }
 
     /// <summary>The endpoints that are currently probed.</summary>
-    public IEnumerable<EndpointContext> Endpoints => _endpoints.Select(e => e.Endpoint);
+    public IReadOnlyList<EndpointProber> Endpoints => _endpoints;
+
+    /// <summary>The operations of the cluster probe.</summary>
+    public ImmutableArray<FailoverProbe> FailoverProbes { get; }
+
+    /// <summary>Expires the results of <see cref="FailoverProbes"/>.</summary>
+    public ResultExpiry FailoverExpiry { get; }
 
     /// <summary>Runs the probes until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
@@ -76,12 +86,12 @@ internal sealed class ClusterProber : IDisposable
         await WaitForStatusAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
         await Task.WhenAll([
             .. endpoints.Select(e => CompleteCheckAsync(e, statusTasks[e], onEndpointCompleted, cancellationToken)),
-            _clusterProbe.CheckAsync(cancellationToken)]);
+            CheckFailoverProbesAsync(cancellationToken)]);
 
         // The round overlapped an election and the endpoint probes have since succeeded on a retry, so retry the cluster probe too.
-        if (_clusterProbe.GetSnapshots().Any(o => o.Last is { Succeeded: false }) && GetSnapshot().IsWritable == true)
+        if (GetFailoverSnapshots().Any(o => o.Last is { Succeeded: false }) && GetSnapshot().IsWritable == true)
         {
-            await _clusterProbe.CheckAsync(cancellationToken);
+            await CheckFailoverProbesAsync(cancellationToken);
         }
 
         _checkEndedAt = _cluster.Pauses.GetUnpausedTime();
@@ -110,7 +120,7 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>Starts probing a discovered endpoint and includes it in the cluster probe.</summary>
     public void AddDiscovered(EndpointAddress address) => StartEndpoint(address, EndpointSource.Discovered);
 
-    /// <summary>Stops probing an endpoint and notifies the observers, which remove its series.</summary>
+    /// <summary>Stops probing an endpoint and notifies the observer, which removes its series.</summary>
     public async Task RemoveAsync(EndpointAddress address)
     {
         if (_endpoints.Find(e => e.Endpoint.Address == address) is { } prober)
@@ -120,14 +130,14 @@ internal sealed class ClusterProber : IDisposable
             await loop!.StopAsync();
             _cluster.Identity.Remove(address.Label);
             _cluster.MemberMetrics.Remove(address.Label);
-            _observer(address, new ProbeEvent.ProbingStopped());
+            _observer.OnProbeEvent(address, new ProbeEvent.ProbingStopped());
             prober.Dispose();
         }
     }
 
     public ClusterSnapshot GetSnapshot()
     {
-        var operations = _clusterProbe.GetSnapshots();
+        var operations = GetFailoverSnapshots();
 
         // The results of a one-off check do not age while it waits for samples.
         var since = (_checkEndedAt ?? _cluster.Pauses.GetUnpausedTime()) - _cluster.Probe.Interval - _cluster.Probe.Timeout;
@@ -142,7 +152,7 @@ internal sealed class ClusterProber : IDisposable
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
-            IsWritable = IsWritable([.. puts], since, [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
+            IsWritable = IsWritable([.. puts], since, [.. GetWriteSkipReasons(tick: 1)]),
         };
     }
 
@@ -151,6 +161,14 @@ internal sealed class ClusterProber : IDisposable
     /// </summary>
     public Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         Task.WhenAll(_endpoints.Select(e => e.RefreshStatusAsync(timeout, cancellationToken)));
+
+    /// <summary>
+    /// Returns, for each endpoint, the reason to skip the put on this tick, or null if there is none. Alarms and the quota apply to the
+    /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
+    /// </summary>
+    public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
+        _endpoints.Select(e => e.Endpoint.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
+            .Select(s => WriteGuard.GetSkipReason(s, tick));
 
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
 
@@ -187,12 +205,45 @@ internal sealed class ClusterProber : IDisposable
         onEndpointCompleted(prober.Endpoint.Address);
     }
 
+    private async Task CheckFailoverProbesAsync(CancellationToken cancellationToken)
+    {
+        FailoverExpiry.Disable();
+        await Task.WhenAll(FailoverProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        foreach (var probe in FailoverProbes.Where(o => o.State.Last is { Succeeded: true }))
+        {
+            await probe.ProbeNowAsync(1, cancellationToken);
+        }
+    }
+
+    private FailoverProbe CreateFailoverProbe(ProbeOperation operation) => new(
+        new OperationState(operation, _observer, FailoverExpiry, _time, _cluster.Pauses),
+        _timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
+        this,
+        _cluster);
+
+    private async Task RunFailoverProbesAsync(CancellationToken cancellationToken)
+    {
+        await _startBarrier.WaitAsync(cancellationToken);
+        var loops = new LoopGroup(_time);
+        foreach (var probe in FailoverProbes)
+        {
+            probe.AddLoops(loops);
+        }
+
+        await loops.RunAsync(cancellationToken);
+    }
+
+    private IReadOnlyList<OperationSnapshot> GetFailoverSnapshots() =>
+        [.. FailoverProbes.Where(probe => probe.IsSupported).Select(probe => probe.State.GetSnapshot())];
+
     private void StartEndpoint(EndpointAddress address, EndpointSource source)
     {
-        _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
+        var operations = EndpointProber.GetOperations(_cluster.Probe, _optionalProbes);
+        _observer.OnProbeEvent(address, new ProbeEvent.ProbingStarted(operations, address));
         _cluster.Identity.Add(address.Label);
         _cluster.MemberMetrics.Register(address.Label);
-        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
+        var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer);
+        var prober = new EndpointProber(endpoint, source, _optionalProbes);
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpoints = [.. _endpoints, prober];

@@ -8,22 +8,25 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>The state shared by all probes of one endpoint: its connection, and what is known about the server behind it.</summary>
-internal sealed class EndpointContext : IDisposable
+internal sealed partial class EndpointContext : IDisposable
 {
     private static readonly TimeSpan MaxSlowCallThreshold = TimeSpan.FromMilliseconds(200);
 
-    private readonly EndpointEventPublisher _events;
+    private readonly IProbeObserver _observer;
+    private readonly ILogger _logger;
+    private readonly OperationState?[] _operations = new OperationState?[EnumLabels.All<ProbeOperation>().Count];
 
-    public EndpointContext(EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, ProbeObserver observer)
+    public EndpointContext(EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, IProbeObserver observer)
     {
         Address = address;
         Position = position;
         Timetable = timetable;
         Cluster = cluster;
         Expiry = ResultExpiry.ForProbes(cluster);
-        _events = new EndpointEventPublisher(address, cluster, observer);
+        _observer = observer;
+        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
 
-        var kindDetector = new EndpointKindDetector(_events.LogKindChange);
+        var kindDetector = new EndpointKindDetector(LogKindChange);
         Member = new MemberTracker(address.Label, cluster.Identity, kindDetector);
         Unsupported = new UnsupportedOperations(address.Label, cluster, kindDetector);
         Connection = new RotatingConnection(address, cluster, OnConnectAttempt);
@@ -65,6 +68,10 @@ internal sealed class EndpointContext : IDisposable
 
     public bool IsLearner => Kind.RepresentsMember() && Status is { IsLearner: true };
 
+    /// <summary>The estimated network latency of a put through this endpoint.</summary>
+    public TimeSpan BaselineLatency => NetworkBaseline.Estimate(
+        FindOperation(ProbeOperation.Get)?.MinLatency ?? TimeSpan.Zero, MemberList.MinRoundTrip, Cluster.MemberMetrics);
+
     /// <summary>The age at which an in-flight call is considered slow.</summary>
     public TimeSpan SlowCallThreshold => (Cluster.Probe.Timeout / 4).AtMost(MaxSlowCallThreshold);
 
@@ -81,25 +88,16 @@ internal sealed class EndpointContext : IDisposable
     public ConfiguredTaskAwaitable WaitUntilCompletedOrSlowAsync(Task call) =>
         call.WaitAsync(SlowCallThreshold, Cluster.Time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
+    /// <summary>Creates the state in which a probe records its results. Call this while the endpoint's probes are constructed.</summary>
     public OperationState CreateOperationState(ProbeOperation operation) =>
-        new(operation, _events.Publish, Expiry, Cluster.Time, Cluster.Pauses);
+        _operations[(int)operation] = new(operation, _observer, Expiry, Cluster.Time, Cluster.Pauses) { Endpoint = Address };
 
-    /// <summary>Creates a probe that runs an operation at this endpoint's position in the timetable.</summary>
-    public ScheduledProbe CreateScheduledProbe(
-        ProbeOperation operation,
-        Func<Tick, CancellationToken, Task<ProbeResult>> execute,
-        Func<bool> shouldRun,
-        Func<Tick, SkipReason?>? getSkipReason = null) => new(
-            CreateOperationState(operation),
-            Timetable.GetPace(Position, operation),
-            CreateErrorBoundary(ExporterComponent.Probe, operation.Label()),
-            Cluster.Time,
-            Cluster.Pauses)
-        {
-            Execute = execute,
-            ShouldRun = shouldRun,
-            GetSkipReason = getSkipReason,
-        };
+    /// <summary>Returns the live state of an operation, or null if it is not probed on this endpoint.</summary>
+    public OperationState? FindOperation(ProbeOperation operation) => _operations[(int)operation];
+
+    public TickPace GetPace(ProbeOperation operation) => Timetable.GetPace(Position, operation);
+
+    public ErrorBoundary CreateErrorBoundary(ProbeOperation operation) => CreateErrorBoundary(ExporterComponent.Probe, operation.Label());
 
     public ErrorBoundary CreateErrorBoundary(ExporterComponent component, string description) =>
         Cluster.CreateErrorBoundary(component, $"{description}, endpoint {Address.Label}");
@@ -112,6 +110,27 @@ internal sealed class EndpointContext : IDisposable
 
         // This runs inside the HTTP handler, which would treat an exception as a connection failure.
         CreateErrorBoundary(ExporterComponent.Connection, "connection event")
-            .Run(() => _events.Publish(new ProbeEvent.ConnectAttempted(attempt)));
+            .Run(() => _observer.OnProbeEvent(Address, new ProbeEvent.ConnectAttempted(attempt)));
+    }
+
+    private void LogKindChange(EndpointKind? previous, EndpointKind kind)
+    {
+        if (kind != EndpointKind.Member)
+        {
+            Log.NotSingleMember(_logger, Address.Label, Cluster.Name, $"the endpoint {kind.Describe()}");
+        }
+        else if (previous is not null)
+        {
+            Log.SingleMember(_logger, Address.Label, Cluster.Name);
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(115, LogLevel.Information, "endpoint is not a single etcd member")]
+        public static partial void NotSingleMember(ILogger logger, string endpoint, string cluster, string explanation);
+
+        [LoggerMessage(116, LogLevel.Information, "endpoint now points to a single etcd member")]
+        public static partial void SingleMember(ILogger logger, string endpoint, string cluster);
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
@@ -8,57 +9,51 @@ namespace EtcdProbeExporter.Probing;
 
 /// <summary>
 /// Probes one endpoint with put, get and status requests over a dedicated connection. Each operation has its own
-/// <see cref="ScheduledProbe"/>, so a hung put does not delay a get, and a hung endpoint does not delay other endpoints. The endpoint's
-/// other probes are listed in <see cref="OptionalProbes"/>.
+/// <see cref="EndpointProbe"/>, so a hung put does not delay a get, and a hung endpoint does not delay other endpoints. The endpoint's
+/// other probes are listed in <see cref="OptionalProbeCatalog"/>.
 /// </summary>
 internal sealed class EndpointProber : IDisposable
 {
     private readonly EndpointSource _source;
-    private readonly ScheduledProbe[] _probes;
-    private readonly OperationState _getState;
-    private readonly OperationState? _putState;
-    private readonly OptionalProbes _optionalProbes;
 
     /// <param name="endpoint">The endpoint to probe. The prober disposes it.</param>
-    public EndpointProber(EndpointContext endpoint, EndpointSource source)
+    /// <param name="optionalProbes">The optional probes, of which the enabled ones are created.</param>
+    public EndpointProber(EndpointContext endpoint, EndpointSource source, IReadOnlyList<OptionalProbeRegistration> optionalProbes)
     {
+        var options = endpoint.Cluster.Probe;
         Endpoint = endpoint;
         _source = source;
-        _probes = [.. EndpointRequests.GetHealthOperations(endpoint.Cluster.Probe).Select(CreateProbe)];
-        _getState = _probes.First(o => o.State.Operation == ProbeOperation.Get).State;
-        _putState = _probes.FirstOrDefault(o => o.State.Operation == ProbeOperation.Put)?.State;
-        _optionalProbes = new OptionalProbes(endpoint, () => LastPut);
+        OptionalProbes = [.. optionalProbes.Where(probe => probe.IsEnabled(options)).Select(probe => probe.Create(endpoint))];
+        Probes = [.. EndpointRequests.GetHealthOperations(options).Select(o => new EndpointProbe(o, endpoint, OptionalProbes))];
     }
 
     public EndpointContext Endpoint { get; }
 
-    /// <summary>The latest put result, or null if no put has completed or writes are disabled.</summary>
-    public ProbeResult? LastPut => _putState?.Last;
+    /// <summary>The probes that determine the endpoint's health.</summary>
+    public ImmutableArray<EndpointProbe> Probes { get; }
 
-    public ProbeResult? LastGet => _getState.Last;
-
-    /// <summary>The estimated network latency of a put through this endpoint.</summary>
-    public TimeSpan BaselineLatency =>
-        NetworkBaseline.Estimate(_getState.MinLatency, Endpoint.MemberList.MinRoundTrip, Endpoint.Cluster.MemberMetrics);
-
-    /// <summary>The watch probe, which expects an event for each cluster put. Null if it is disabled.</summary>
-    public WatchProbe? Watch => _optionalProbes.Watch;
+    public ImmutableArray<IOptionalProbe> OptionalProbes { get; }
 
     /// <summary>Returns all operations that are probed on each endpoint under this configuration.</summary>
-    public static IReadOnlyList<ProbeOperation> GetOperations(ProbeConfiguration options) =>
-        [.. EndpointRequests.GetHealthOperations(options), .. OptionalProbes.GetOperations(options)];
+    /// <param name="optionalProbes">The optional probes. The default is <see cref="OptionalProbeCatalog.All"/>.</param>
+    public static IReadOnlyList<ProbeOperation> GetOperations(
+        ProbeConfiguration options, IReadOnlyList<OptionalProbeRegistration>? optionalProbes = null) =>
+    [
+        .. EndpointRequests.GetHealthOperations(options),
+        .. (optionalProbes ?? OptionalProbeCatalog.All).Where(p => p.IsEnabled(options)).Select(p => p.Operation).OfType<ProbeOperation>(),
+    ];
 
     /// <summary>Warms up the connection and then runs the probes until canceled.</summary>
     public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
     {
         var loops = new LoopGroup(Endpoint.Cluster.Time);
-        foreach (var probe in _probes)
+        foreach (var probe in Probes)
         {
             loops.Add(Endpoint.CreateErrorBoundary(ExporterComponent.Probe, "probe scheduler"), probe.RunAsync);
         }
 
         AddMaintenanceLoops(loops);
-        foreach (var probe in _optionalProbes.All)
+        foreach (var probe in OptionalProbes)
         {
             probe.AddLoops(loops);
         }
@@ -70,7 +65,7 @@ internal sealed class EndpointProber : IDisposable
         }
         finally
         {
-            await Task.WhenAll(_optionalProbes.All.Select(probe => probe.CleanUpAsync()));
+            await Task.WhenAll(OptionalProbes.Select(probe => probe.CleanUpAsync()));
         }
     }
 
@@ -78,7 +73,7 @@ internal sealed class EndpointProber : IDisposable
     public Task CheckStatusAsync(CancellationToken cancellationToken)
     {
         Endpoint.Expiry.Disable();
-        return _probes.First(o => o.State.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
+        return Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
     }
 
     /// <summary>
@@ -89,24 +84,24 @@ internal sealed class EndpointProber : IDisposable
     /// <param name="statusTask">The first half, which may still be running.</param>
     public async Task CheckDataAsync(Task statusTask, CancellationToken cancellationToken)
     {
-        var dataProbes = Array.FindAll(_probes, o => o.State.Operation != ProbeOperation.Status);
+        var dataProbes = Probes.RemoveAll(o => o.Operation == ProbeOperation.Status);
         Task[] others = [Endpoint.MemberList.PollAsync(cancellationToken), DetectGatewayAsync(cancellationToken), statusTask];
         await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
 
         // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
         if (dataProbes.Any(o => o.State.Last?.Failure is FailureReason.NoLeader or FailureReason.LeaderChanged))
         {
-            await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+            await Task.WhenAll(Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
             return;
         }
 
-        var peerCertificateTask = _optionalProbes.PeerCertificate.CheckAsync(cancellationToken);
-        foreach (var probe in _probes.Where(o => o.State.Last is { Succeeded: true }))
+        var optionalTask = Task.WhenAll(OptionalProbes.Select(probe => probe.RunOnceAsync(cancellationToken)));
+        foreach (var probe in Probes.Where(o => o.State.Last is { Succeeded: true }))
         {
             await probe.ProbeNowAsync(0, cancellationToken);
         }
 
-        await peerCertificateTask;
+        await optionalTask;
     }
 
     /// <summary>Repeats a one-off probe round, with all operations at once.</summary>
@@ -115,10 +110,10 @@ internal sealed class EndpointProber : IDisposable
         // Without the member's metrics, only a read that no commit delays can show the network latency. See NetworkBaseline.
         if (Endpoint.Cluster.MemberMetrics.Get(Endpoint.Address.Label).Summary is null)
         {
-            await _probes.First(o => o.State == _getState).ProbeNowAsync(0, cancellationToken);
+            await Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(0, cancellationToken);
         }
 
-        await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        await Task.WhenAll(Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
     }
 
     /// <summary>
@@ -136,33 +131,21 @@ internal sealed class EndpointProber : IDisposable
         }
     }
 
-    /// <summary>
-    /// Runs a request of the cluster probe, on this endpoint's connection or on a new one that is closed afterward. New connections do not
-    /// count toward the endpoint's kind: only the fastest completes, so a gateway would appear to reach a single member.
-    /// </summary>
-    public Task<ProbeResult> SendAsync(ProbeOperation operation, bool useNewConnection, Func<EtcdClient, Task<ProbeResult>> call) =>
-        useNewConnection ? Endpoint.Connection.UseSeparateConnectionAsync(call)
-        : Endpoint.Connection.UseAsync(client => Endpoint.Requests.SendAndRecordAsync(operation, client, () => call(client)));
-
     public EndpointSnapshot GetSnapshot()
     {
         var memberList = GetCurrentMemberList();
         var kind = Endpoint.Kind;
-        var optional = new OptionalProbeResults();
-        foreach (var probe in _optionalProbes.All)
-        {
-            probe.AddResults(optional);
-        }
+        var optional = OptionalProbeResults.Collect(OptionalProbes);
 
         // Member data is omitted until the endpoint is known to represent a member.
         var representsMember = kind is EndpointKind.Member or EndpointKind.Gateway;
-        var operations = _probes.Where(o => Endpoint.Unsupported.IsSupported(o.State.Operation)).Select(o => o.State.GetSnapshot());
+        var operations = Probes.Where(o => Endpoint.Unsupported.IsSupported(o.Operation)).Select(o => o.State.GetSnapshot());
         return new EndpointSnapshot
         {
             Address = Endpoint.Address,
             Source = _source,
             Kind = kind,
-            Operations = [.. optional.Watch is null ? operations : operations.Append(optional.Watch)],
+            Operations = [.. operations, .. optional.FindAll<OperationSnapshot>()],
             Unsupported = Endpoint.Unsupported.All,
             Sample = representsMember ? GetCurrentSample() : null,
             LastMemberId = representsMember ? Endpoint.Member.LastId : null,
@@ -178,12 +161,7 @@ internal sealed class EndpointProber : IDisposable
             ReconnectCount = Endpoint.Connection.ReconnectCount,
             HasLateResponses = HasLateResponses(),
 
-            Lease = representsMember ? optional.Lease : null,
-            PeerPortCertificate = optional.PeerPortCertificate,
-            NewConnectionError = optional.NewConnectionError,
-            IsNetworkSlow = optional.IsNetworkSlow,
-            AreLargeValuesDropped = optional.AreLargeValuesDropped,
-            WatchDelayUnderLoad = optional.WatchDelayUnderLoad,
+            OptionalResults = optional,
         };
     }
 
@@ -199,49 +177,6 @@ internal sealed class EndpointProber : IDisposable
         return memberList is { Members: not null, ReceivedAt: { } receivedAt } && Endpoint.Expiry.HasExpired(receivedAt, pollInterval)
             ? memberList with { Members = null }
             : memberList;
-    }
-
-    private ScheduledProbe CreateProbe(ProbeOperation operation) => Endpoint.CreateScheduledProbe(
-        operation,
-        execute: (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
-        shouldRun: () => Endpoint.ShouldProbe(operation),
-        getSkipReason: tick => operation == ProbeOperation.Put ? WriteGuard.GetSkipReason(Endpoint.Status, tick.Number) : null);
-
-    /// <summary>Performs one put, get or status attempt. An occasional large put takes the place of the regular put.</summary>
-    private async Task<ProbeResult> ProbeAsync(ProbeOperation operation, Tick tick, CancellationToken cancellationToken)
-    {
-        if (operation == ProbeOperation.Put && _optionalProbes.LargeValues is { } largeValues
-            && await largeValues.TryPutAsync(tick, cancellationToken) is { } largePut)
-        {
-            return CompleteAttempt(operation, largePut);
-        }
-
-        using var connection = Endpoint.Connection.Acquire();
-        var call = Endpoint.Requests.SendAsync(operation, connection.Client, cancellationToken);
-        await Endpoint.WaitUntilCompletedOrSlowAsync(call);
-        if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
-        {
-            await InvestigateSlowCallAsync(operation, call, connection.Client, cancellationToken);
-        }
-
-        return CompleteAttempt(operation, await call);
-    }
-
-    /// <summary>Collects evidence of whether the network, the disk or the whole process delays a call.</summary>
-    private Task InvestigateSlowCallAsync(
-        ProbeOperation operation, Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken)
-    {
-        // Racing two operations gives enough evidence. Racing all of them would double the requests to a member that is already slow.
-        var shouldRace = operation is ProbeOperation.Put or ProbeOperation.GetLocal;
-        return Task.WhenAll(
-            shouldRace ? _optionalProbes.NetworkDelay.RaceAsync(call, client, cancellationToken) : Task.CompletedTask,
-            Endpoint.MemberList.CheckLivenessAsync(call, Endpoint.SlowCallThreshold, cancellationToken));
-    }
-
-    private ProbeResult CompleteAttempt(ProbeOperation operation, ProbeResult result)
-    {
-        Endpoint.Member.RecordIds(result.Response?.ClusterId, result.Response?.MemberId);
-        return operation == ProbeOperation.Put ? result with { BaselineLatency = BaselineLatency } : result;
     }
 
     /// <summary>
@@ -268,8 +203,8 @@ internal sealed class EndpointProber : IDisposable
     /// instead of at the first connection rotation ten minutes later.
     /// </summary>
     private Task<ProbeResult> DetectGatewayAsync(CancellationToken cancellationToken) =>
-        Endpoint.Connection.UseSeparateConnectionAsync(
-            client => Endpoint.Requests.SendAsync(ProbeOperation.GetLocal, client, cancellationToken, isValidation: true));
+        Endpoint.Connection.UseSeparateConnectionAsync(client => Endpoint.Requests.SendAsync(
+            ProbeOperation.GetLocal, client, Endpoint.Cluster.Probe.Timeout, cancellationToken, isValidation: true));
 
     /// <summary>Adds the loops that keep the member list and the connection up to date.</summary>
     private void AddMaintenanceLoops(LoopGroup loops)
@@ -290,8 +225,8 @@ internal sealed class EndpointProber : IDisposable
     private bool HasLateResponses()
     {
         var isUnresponsive =
-            _probes.All(o => o.State.Last?.Failure is FailureReason.Timeout or FailureReason.Connect or FailureReason.Unavailable);
+            Probes.All(o => o.State.Last?.Failure is FailureReason.Timeout or FailureReason.Connect or FailureReason.Unavailable);
         return isUnresponsive && Endpoint.Connection.Current.Connection.LastReceivedAt is { } lastReceivedAt
-            && lastReceivedAt > _probes.Select(o => o.State.Last).OfType<ProbeResult>().Max(last => last.SentAt);
+            && lastReceivedAt > Probes.Select(o => o.State.Last).OfType<ProbeResult>().Max(last => last.SentAt);
     }
 }

@@ -15,7 +15,7 @@ internal sealed class EndpointRequests
     private readonly MemberListProbe _memberList;
     private readonly UnsupportedOperations _unsupported;
     private readonly TimeProvider _time;
-    private readonly ProbeKeyClient _keyProbe;
+    private readonly ProbeKeyClient _key;
 
     public EndpointRequests(ClusterContext cluster, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
@@ -24,11 +24,8 @@ internal sealed class EndpointRequests
         _member = member;
         _memberList = memberList;
         _unsupported = unsupported;
-        _keyProbe = new ProbeKeyClient(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
-        ClusterIdVerifier = new ClusterIdVerifier(cluster, _keyProbe, member.Endpoint);
+        _key = new ProbeKeyClient(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
     }
-
-    public ClusterIdVerifier ClusterIdVerifier { get; }
 
     /// <summary>
     /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
@@ -46,21 +43,25 @@ internal sealed class EndpointRequests
     /// True if the connection is not in use yet. Failures on it are not attributed to the member, because authenticating a new connection
     /// can require a quorum while the existing connection does not.
     /// </param>
-    public Task<ProbeResult> SendAsync(
-        ProbeOperation operation, EtcdClient client, CancellationToken cancellationToken, bool isValidation = false) =>
-        SendAndRecordAsync(operation, client, () => operation switch
-        {
-            ProbeOperation.Put => ClusterIdVerifier.PutAsync(client, cancellationToken),
-            ProbeOperation.Get => _keyProbe.GetLinearizableAsync(client, cancellationToken),
-            ProbeOperation.GetLocal => _keyProbe.GetLocalAsync(client, cancellationToken),
-            _ => GetStatusAsync(client, isValidation, cancellationToken),
-        });
-
-    /// <summary>Runs a call and records what its result reveals about the server's kind and its support for the operation.</summary>
-    public async Task<ProbeResult> SendAndRecordAsync(ProbeOperation operation, EtcdClient client, Func<Task<ProbeResult>> call)
+    public async Task<ProbeResult> SendAsync(
+        ProbeOperation operation, EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken, bool isValidation = false)
     {
         var connectionsBefore = client.ConnectionCount;
-        var result = await call();
+        var result = await (operation switch
+        {
+            ProbeOperation.Put => _key.PutAsync(client, _member.Endpoint, timeout, cancellationToken),
+            ProbeOperation.Get => _key.GetLinearizableAsync(client, timeout, cancellationToken),
+            ProbeOperation.GetLocal => _key.GetLocalAsync(client, timeout, cancellationToken),
+            _ => GetStatusAsync(client, timeout, isValidation, cancellationToken),
+        });
+        return RecordResult(operation, client, connectionsBefore, result);
+    }
+
+    /// <summary>Records what a result reveals about the server's kind and its support for the operation.</summary>
+    /// <param name="connectionsBefore">The value of <see cref="EtcdClient.ConnectionCount"/> before the call.</param>
+    /// <returns>The result to count.</returns>
+    public ProbeResult RecordResult(ProbeOperation operation, EtcdClient client, int connectionsBefore, ProbeResult result)
+    {
         _member.KindDetector.RecordResponse(client, connectionsBefore, result.Response);
         result = _unsupported.RecordResult(operation, result);
         return _member.KindDetector.Kind.RepresentsMember() ? result : result.WithoutEvidence();
@@ -75,7 +76,7 @@ internal sealed class EndpointRequests
         var memberListTask = _memberList.PollAsync(client, _options.Timeout, cancellationToken, isValidation);
         var results = await Task.WhenAll(
             GetHealthOperations(_options).Where(o => o != ProbeOperation.Put)
-                .Select(o => SendAsync(o, client, cancellationToken, isValidation)));
+                .Select(o => SendAsync(o, client, _options.Timeout, cancellationToken, isValidation)));
         await memberListTask;
         foreach (var response in results.Select(r => r.Response).OfType<ResponseMetadata>())
         {
@@ -98,17 +99,18 @@ internal sealed class EndpointRequests
         return ProbeResult.GetValidationError(
             !CanPut || !results.Any(r => r.Succeeded)
                 ? results
-                : [.. results, await SendAsync(ProbeOperation.Put, client, cancellationToken, isValidation: true)]);
+                : [.. results, await SendAsync(ProbeOperation.Put, client, _options.Timeout, cancellationToken, isValidation: true)]);
     }
 
     /// <summary>Sends one put that is not counted in the metrics. Returns null if writes are disabled or currently skipped.</summary>
     public async Task<ProbeResult?> SendWarmUpPutAsync(EtcdClient client, CancellationToken cancellationToken) =>
-        CanPut ? await SendAsync(ProbeOperation.Put, client, cancellationToken) : null;
+        CanPut ? await SendAsync(ProbeOperation.Put, client, _options.Timeout, cancellationToken) : null;
 
-    private async Task<ProbeResult> GetStatusAsync(EtcdClient client, bool isValidation, CancellationToken cancellationToken)
+    private async Task<ProbeResult> GetStatusAsync(
+        EtcdClient client, TimeSpan timeout, bool isValidation, CancellationToken cancellationToken)
     {
         var sentAt = _time.Now();
-        var response = await client.StatusAsync(_options.Timeout, cancellationToken);
+        var response = await client.StatusAsync(timeout, cancellationToken);
         var status = response.IsOk ? MemberStatus.From(response.Message) : null;
         if (status is not null || !isValidation)
         {

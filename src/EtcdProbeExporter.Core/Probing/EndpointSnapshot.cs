@@ -22,8 +22,11 @@ internal sealed record EndpointSnapshot
     /// <summary>One entry for each probed operation that determines the endpoint's health.</summary>
     public required IReadOnlyList<OperationSnapshot> Operations { get; init; }
 
+    /// <summary>The results of the optional probes. Properties such as <see cref="Lease"/> are shortcuts to them.</summary>
+    public OptionalProbeResults OptionalResults { get; init; }
+
     /// <summary>The state of the lease probe, which does not affect the endpoint's health. Null if the lease is not probed.</summary>
-    public LeaseSnapshot? Lease { get; init; }
+    public LeaseSnapshot? Lease => OptionalResults.Find<LeaseSnapshot>();
 
     /// <summary><see cref="Operations"/> plus the lease keep-alives.</summary>
     public IEnumerable<OperationSnapshot> AllOperations => Lease is null ? Operations : Operations.Append(Lease.KeepAlives);
@@ -91,13 +94,13 @@ internal sealed record EndpointSnapshot
     public CertificateValidity? ServerCertificate { get; init; }
 
     /// <summary>The certificate on the member's peer port, or null if peers do not use TLS or it has not been fetched yet.</summary>
-    public CertificateValidity? PeerPortCertificate { get; init; }
+    public CertificateValidity? PeerPortCertificate => OptionalResults.Find<PeerCertificateResult>()?.Certificate;
 
     /// <summary>The operations that are omitted from <see cref="Operations"/> because the server does not support them.</summary>
     public IReadOnlyList<UnsupportedOperation> Unsupported { get; init; } = [];
 
     /// <summary>The reason that new connections fail. See <see cref="NewConnectionProbe.Error"/>.</summary>
-    public GrpcFailure? NewConnectionError { get; init; }
+    public GrpcFailure? NewConnectionError => OptionalResults.Find<NewConnectionFailure>()?.Error;
 
     /// <summary>
     /// Whether a TCP connection was accepted after the endpoint became unresponsive. The kernel accepts connections for a hung process, but
@@ -113,13 +116,13 @@ internal sealed record EndpointSnapshot
     /// <summary>
     /// Whether slow requests are delayed in the network rather than in the member. See <see cref="NetworkDelayProbe.IsSlow"/>.
     /// </summary>
-    public bool? IsNetworkSlow { get; init; }
+    public bool? IsNetworkSlow => OptionalResults.Find<NetworkDelayResult>()?.IsSlow;
 
     /// <summary>Whether the network path drops large values. See <see cref="LargeValueProbe.AreDropped"/>.</summary>
-    public bool? AreLargeValuesDropped { get; init; }
+    public bool? AreLargeValuesDropped => OptionalResults.Find<LargeValueResult>()?.IsDropped;
 
     /// <summary>The watch delay under read load. See <see cref="WatchStarvationProbe"/>.</summary>
-    public TimeSpan? WatchDelayUnderLoad { get; init; }
+    public TimeSpan? WatchDelayUnderLoad => OptionalResults.Find<WatchStarvationResult>()?.Delay;
 
     /// <summary>The exporter's client certificate on the current connection, or null if none is used.</summary>
     public CertificateValidity? ClientCertificate { get; init; }

@@ -6,8 +6,9 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
-/// The cluster probe. It measures the cluster as a client with failover would see it. Each tick starts with a different healthy endpoint
-/// and moves on to the next if that endpoint fails or is slow to respond. The probe fails only if no endpoint succeeds within the timeout.
+/// One operation of the cluster probe, which measures the cluster as a client with failover would see it. Each tick starts with a different
+/// healthy endpoint and moves on to the next if that endpoint fails or is slow to respond. The probe fails only if no endpoint succeeds
+/// within the timeout.
 /// </summary>
 /// <remarks>
 /// The reported latency is that of the successful request. Time spent waiting for other endpoints is reported by their own probes. Requests
@@ -15,7 +16,9 @@ namespace EtcdProbeExporter.Probing;
 /// double the memory that a large fleet needs. An endpoint that fronts several members is tried twice, so that the probe also fails over
 /// between those members.
 /// </remarks>
-internal sealed partial class FailoverProbe
+/// <param name="prober">Provides the current endpoints, with their latest results and their connections.</param>
+internal sealed class FailoverProbe(OperationState state, TickPace pace, ClusterProber prober, ClusterContext cluster)
+    : ScheduledProbe(state, pace, cluster.CreateErrorBoundary(ExporterComponent.Probe, $"cluster probe {state.Operation.Label()}"), cluster)
 {
     /// <summary>The lower bound of the hedge delay. A shorter delay can be a slow disk write rather than a hang.</summary>
     private static readonly TimeSpan MinHedgeDelay = TimeSpan.FromMilliseconds(100);
@@ -28,64 +31,22 @@ internal sealed partial class FailoverProbe
     /// </summary>
     private const int FanOut = 3;
 
-    private readonly ILogger _logger;
-    private readonly ClusterContext _cluster;
-    private readonly ProbeObserver _observer;
-    private readonly ProbeKeyClient _keyProbe;
-    private readonly TimeProvider _time;
-    private readonly ResultExpiry _expiry;
+    private readonly ProbeKeyClient _key = new(cluster, cluster.Keys.Cluster);
     private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
-    private readonly Func<List<EndpointProber>> _getEndpoints;
-    private readonly IReadOnlyList<ScheduledProbe> _probes;
 
-    /// <param name="getEndpoints">
-    /// Returns the current endpoint probers, which provide each endpoint's latest results and its connection.
-    /// </param>
-    public FailoverProbe(ClusterContext cluster, ProbeTimetable timetable, ProbeObserver observer, Func<List<EndpointProber>> getEndpoints)
-    {
-        _cluster = cluster;
-        _observer = observer;
-        _getEndpoints = getEndpoints;
-        _time = cluster.Time;
-        _expiry = ResultExpiry.ForProbes(cluster);
-        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-        _keyProbe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
-        _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
-    }
+    /// <summary>Whether at least one endpoint supports the operation.</summary>
+    public bool IsSupported => prober.Endpoints.Count == 0 || GetSupportingEndpoints().Count > 0;
+
+    protected override bool IsApplicable => IsSupported;
 
     /// <summary>Returns the operations of the cluster probe under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> GetOperations(ProbeConfiguration options) =>
         options.Write == WriteMode.None ? [ProbeOperation.Get] : [ProbeOperation.Put, ProbeOperation.Get];
 
-    public IReadOnlyList<OperationSnapshot> GetSnapshots() =>
-        [.. _probes.Select(o => o.State).Where(o => ShouldProbe(o.Operation)).Select(o => o.GetSnapshot())];
-
-    /// <summary>Runs the cluster probe until canceled.</summary>
-    public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
+    public void AddLoops(LoopGroup loops)
     {
-        await startBarrier.WaitAsync(cancellationToken);
-        var loops = new LoopGroup(_time);
-        foreach (var probe in _probes)
-        {
-            loops.Add(CreateBoundary(ExporterComponent.Probe, "scheduler"), probe.RunAsync);
-        }
-
         _loops = loops;
-        await loops.RunAsync(cancellationToken);
-    }
-
-    /// <summary>
-    /// Runs one probe round. Operations that succeed are repeated, starting with the next endpoint, so that the reported latency excludes
-    /// the exporter's startup cost.
-    /// </summary>
-    public async Task CheckAsync(CancellationToken cancellationToken)
-    {
-        _expiry.Disable();
-        await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
-        foreach (var probe in _probes.Where(o => o.State.Last is { Succeeded: true }))
-        {
-            await probe.ProbeNowAsync(1, cancellationToken);
-        }
+        loops.Add(Cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe scheduler"), RunAsync);
     }
 
     /// <summary>
@@ -115,106 +76,34 @@ internal sealed partial class FailoverProbe
         _ => 0,
     });
 
-    /// <summary>
-    /// Returns, for each endpoint, the reason to skip the put on this tick, or null if there is none. Alarms and the quota apply to the
-    /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
-    /// </summary>
-    public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
-        _getEndpoints().Select(e => e.Endpoint.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
-            .Select(s => WriteGuard.GetSkipReason(s, tick));
+    protected override SkipReason? GetSkipReason(Tick tick) =>
+        Operation == ProbeOperation.Put ? prober.GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null;
 
-    /// <summary>
-    /// Expects a watch event on every endpoint for an acknowledged cluster put. Events that do not arrive within the timeout fail.
-    /// </summary>
-    private async Task ExpectWatchEventsAsync(long revision, Instant sentAt, CancellationToken cancellationToken)
-    {
-        _getEndpoints().ForEach(e => e.Watch?.Expect(revision, sentAt));
-
-        // Round up, because timers truncate to whole milliseconds and would otherwise fire early.
-        var remainingMs = Math.Ceiling((sentAt + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds);
-        await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, remainingMs)), _time, cancellationToken);
-        _getEndpoints().ForEach(e => e.Watch?.Expire(revision));
-    }
-
-    private void Publish(ProbeEvent probeEvent)
-    {
-        _observer(null, probeEvent);
-        if (probeEvent is not ProbeEvent.Finished { Result: var result } finished)
-        {
-            return;
-        }
-
-        if (result is { Operation: ProbeOperation.Put, Response: { } response } && _cluster.Probe.Write == WriteMode.Put)
-        {
-            _loops?.AddOnce(
-                _cluster.CreateErrorBoundary(ExporterComponent.Watch, "watch event delivery"),
-                token => ExpectWatchEventsAsync(response.Revision, result.SentAt, token));
-        }
-
-        if (!finished.HasOutcomeChanged)
-        {
-            return;
-        }
-
-        if (result.Failure is { } reason)
-        {
-            Log.ProbeFailed(_logger, result.Operation.Label(), _cluster.Name, reason.Label(), result.Detail);
-        }
-        else
-        {
-            Log.ProbeRecovered(_logger, result.Operation.Label(), _cluster.Name);
-        }
-    }
-
-    /// <summary>Returns whether at least one endpoint supports the operation.</summary>
-    private bool ShouldProbe(ProbeOperation operation) => _getEndpoints().Count == 0 || GetSupportingEndpoints(operation).Count > 0;
-
-    private List<EndpointProber> GetSupportingEndpoints(ProbeOperation operation) =>
-        _getEndpoints().FindAll(e => e.Endpoint.Unsupported.IsSupported(operation));
-
-    private ScheduledProbe CreateProbe(ProbeOperation operation, ProbeTimetable timetable) => new(
-        new OperationState(operation, Publish, _expiry, _time, _cluster.Pauses),
-        timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
-        CreateBoundary(ExporterComponent.Probe, operation.Label()),
-        _time,
-        _cluster.Pauses)
-    {
-        Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
-        ShouldRun = () => ShouldProbe(operation),
-        GetSkipReason = tick => operation == ProbeOperation.Put
-            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null)
-            : null,
-    };
-
-    private ErrorBoundary CreateBoundary(ExporterComponent component, string description) =>
-        _cluster.CreateErrorBoundary(component, $"cluster probe {description}");
-
-    private async Task<ProbeResult> ProbeAsync(ProbeOperation operation, Tick tick, CancellationToken cancellationToken)
+    protected override async Task<ProbeResult> AttemptAsync(Tick tick, TimeSpan timeout, CancellationToken cancellationToken)
     {
         // The last supporting endpoint may have reported the operation as unsupported since this tick began.
-        var endpoints = GetSupportingEndpoints(operation) is { Count: > 0 } supporting ? supporting : _getEndpoints();
-        var startedAt = _time.Now();
-        using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
+        var endpoints = GetSupportingEndpoints() is { Count: > 0 } supporting ? supporting : [.. prober.Endpoints.Select(e => e.Endpoint)];
+        var startedAt = Cluster.Time.Now();
+        using var deadline = new CancellationTokenSource(timeout, Cluster.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var order = OrderEndpoints(endpoints, tick.Number, e => GetLastFailure(e, operation) is not null, e => e.Endpoint.IsLearner)
-            .ToList();
+        var order = OrderEndpoints(endpoints, tick.Number, e => GetLastFailure(e) is not null, e => e.IsLearner).ToList();
 
         // One fan-out is enough to reach every member, and more would only add load to a slow cluster.
-        var fanOutEndpoint = order.FindLast(e => ShouldFanOut(e, operation));
-        var call = new HedgedCall<EndpointProber, ProbeResult>(
+        var fanOutEndpoint = order.FindLast(ShouldFanOut);
+        var call = new HedgedCall<EndpointContext, ProbeResult>(
             (endpoint, token) => endpoint == fanOutEndpoint
-                ? SendWithFanOutAsync(operation, endpoint, token)
-                : SendAsync(operation, endpoint, useNewConnection: false, token),
+                ? SendWithFanOutAsync(endpoint, timeout, token)
+                : SendAsync(endpoint, timeout, token),
             r => r.Succeeded,
-            _time);
+            Cluster.Time);
         try
         {
-            if (await call.RunAsync(order, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not ({ } winner, { } success))
+            if (await call.RunAsync(order, GetHedgeDelay(timeout), linked.Token) is not ({ } winner, { } success))
             {
-                return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
+                return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = Cluster.Time.Now() - startedAt };
             }
 
-            return operation == ProbeOperation.Put ? success with { BaselineLatency = winner.BaselineLatency } : success;
+            return Operation == ProbeOperation.Put ? success with { BaselineLatency = winner.BaselineLatency } : success;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -222,59 +111,101 @@ internal sealed partial class FailoverProbe
         }
     }
 
-    private static FailureReason? GetLastFailure(EndpointProber prober, ProbeOperation operation) =>
-        (operation == ProbeOperation.Put ? prober.LastPut : prober.LastGet)?.Failure;
+    protected override void OnRecorded(ProbeResult result)
+    {
+        if (result is { Operation: ProbeOperation.Put, Response: { } response } && Cluster.Probe.Write == WriteMode.Put)
+        {
+            _loops?.AddOnce(
+                Cluster.CreateErrorBoundary(ExporterComponent.Watch, "watch event delivery"),
+                token => AnnouncePutAsync(response.Revision, result.SentAt, token));
+        }
+    }
+
+    /// <summary>Reports an acknowledged put to the optional probes of every endpoint, and later the end of its timeout.</summary>
+    private async Task AnnouncePutAsync(long revision, Instant sentAt, CancellationToken cancellationToken)
+    {
+        foreach (var endpoint in prober.Endpoints)
+        {
+            foreach (var probe in endpoint.OptionalProbes)
+            {
+                probe.OnClusterPut(revision, sentAt);
+            }
+        }
+
+        // Round up, because timers truncate to whole milliseconds and would otherwise fire early.
+        var remainingMs = Math.Ceiling((sentAt + Cluster.Probe.Timeout - Cluster.Time.Now()).TotalMilliseconds);
+        await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, remainingMs)), Cluster.Time, cancellationToken);
+        foreach (var endpoint in prober.Endpoints)
+        {
+            foreach (var probe in endpoint.OptionalProbes)
+            {
+                probe.OnClusterPutDeadline(revision);
+            }
+        }
+    }
+
+    private List<EndpointContext> GetSupportingEndpoints() =>
+        [.. prober.Endpoints.Select(e => e.Endpoint).Where(e => e.Unsupported.IsSupported(Operation))];
+
+    private FailureReason? GetLastFailure(EndpointContext endpoint) => endpoint.FindOperation(Operation)?.Last?.Failure;
 
     /// <summary>
     /// Returns whether more requests through the endpoint can reach other members. A gRPC proxy selects a member for each request. A
     /// gateway selects one for each connection, and new connections are worth their handshakes and logins only after a timeout.
     /// </summary>
-    private static bool ShouldFanOut(EndpointProber prober, ProbeOperation operation) => prober.Endpoint.Kind switch
+    private bool ShouldFanOut(EndpointContext endpoint) => endpoint.Kind switch
     {
         EndpointKind.Proxy => true,
-        EndpointKind.Gateway => GetLastFailure(prober, operation) == FailureReason.Timeout,
+        EndpointKind.Gateway => GetLastFailure(endpoint) == FailureReason.Timeout,
         _ => false,
     };
 
     /// <summary>Sends one request through a proxy or gateway, and fans out if it fails or is slow.</summary>
-    private async Task<ProbeResult> SendWithFanOutAsync(
-        ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
+    private async Task<ProbeResult> SendWithFanOutAsync(EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var call = new HedgedCall<bool, ProbeResult>(
-            (isFanOut, token) =>
-                isFanOut ? FanOutAsync(operation, prober, token) : SendAsync(operation, prober, useNewConnection: false, token),
+            (isFanOut, token) => isFanOut ? FanOutAsync(endpoint, timeout, token) : SendAsync(endpoint, timeout, token),
             r => r.Succeeded,
-            _time);
-        return (await call.RunAsync([false, true], GetHedgeDelay(_cluster.Probe.Timeout), cancellationToken))?.Result
+            Cluster.Time);
+        return (await call.RunAsync([false, true], GetHedgeDelay(timeout), cancellationToken))?.Result
             ?? SelectMostInformativeFailure(call.Failures);
     }
 
     /// <summary>Sends simultaneous requests through a proxy or gateway, and returns the first success.</summary>
-    private async Task<ProbeResult> FanOutAsync(ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
+    private async Task<ProbeResult> FanOutAsync(EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var useNewConnection = prober.Endpoint.Kind == EndpointKind.Gateway;
-        var call = new HedgedCall<EndpointProber, ProbeResult>(
-            (endpoint, token) => SendAsync(operation, endpoint, useNewConnection, token), r => r.Succeeded, _time);
-        return (await call.RunAsync(Enumerable.Repeat(prober, FanOut), hedgeDelay: TimeSpan.Zero, cancellationToken))?.Result
+        var useNewConnection = endpoint.Kind == EndpointKind.Gateway;
+        var call = new HedgedCall<EndpointContext, ProbeResult>(
+            (target, token) => useNewConnection ? SendOnNewConnectionAsync(target, timeout, token) : SendAsync(target, timeout, token),
+            r => r.Succeeded,
+            Cluster.Time);
+        return (await call.RunAsync(Enumerable.Repeat(endpoint, FanOut), hedgeDelay: TimeSpan.Zero, cancellationToken))?.Result
             ?? SelectMostInformativeFailure(call.Failures);
     }
 
-    private async Task<ProbeResult> SendAsync(
-        ProbeOperation operation, EndpointProber prober, bool useNewConnection, CancellationToken cancellationToken)
+    private async Task<ProbeResult> SendAsync(EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var label = prober.Endpoint.Address.Label;
-        var result = await prober.SendAsync(operation, useNewConnection, client => operation == ProbeOperation.Put
-            ? new ClusterIdVerifier(_cluster, _keyProbe, label).PutAsync(client, cancellationToken)
-            : _keyProbe.GetLinearizableAsync(client, cancellationToken));
-        return result.Succeeded ? result : result with { Detail = $"{label}: {result.Detail}" };
+        using var connection = endpoint.Connection.Acquire();
+        var connectionsBefore = connection.Client.ConnectionCount;
+        var result = await CallAsync(endpoint, connection.Client, timeout, cancellationToken);
+        return AddEndpointToFailure(endpoint, endpoint.Requests.RecordResult(Operation, connection.Client, connectionsBefore, result));
     }
 
-    private static partial class Log
-    {
-        [LoggerMessage(104, LogLevel.Error, "cluster probe failed")]
-        public static partial void ProbeFailed(ILogger logger, string operation, string cluster, string reason, string detail);
+    /// <summary>
+    /// Sends the request on a connection that is closed afterward. The response does not count toward the endpoint's kind: only the fastest
+    /// connection completes, so a gateway would appear to reach a single member.
+    /// </summary>
+    private async Task<ProbeResult> SendOnNewConnectionAsync(
+        EndpointContext endpoint, TimeSpan timeout, CancellationToken cancellationToken) => AddEndpointToFailure(
+            endpoint,
+            await endpoint.Connection.UseSeparateConnectionAsync(client => CallAsync(endpoint, client, timeout, cancellationToken)));
 
-        [LoggerMessage(105, LogLevel.Information, "cluster probe recovered")]
-        public static partial void ProbeRecovered(ILogger logger, string operation, string cluster);
-    }
+    private Task<ProbeResult> CallAsync(
+        EndpointContext endpoint, EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken) =>
+        Operation == ProbeOperation.Put
+            ? _key.PutAsync(client, endpoint.Address.Label, timeout, cancellationToken)
+            : _key.GetLinearizableAsync(client, timeout, cancellationToken);
+
+    private static ProbeResult AddEndpointToFailure(EndpointContext endpoint, ProbeResult result) =>
+        result.Succeeded ? result : result with { Detail = $"{endpoint.Address.Label}: {result.Detail}" };
 }

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
@@ -12,9 +13,8 @@ namespace EtcdProbeExporter.Probing;
 /// <remarks>
 /// The latest result is dropped as soon as the operation is held back. It also expires if nothing replaces it, and so do the recent ticks.
 /// </remarks>
-/// <param name="publish">Receives each event as it occurs.</param>
 internal sealed class OperationState(
-    ProbeOperation operation, Action<ProbeEvent> publish, ResultExpiry expiry, TimeProvider time, PauseDetector pauses)
+    ProbeOperation operation, IProbeObserver observer, ResultExpiry expiry, TimeProvider time, PauseDetector pauses)
 {
     /// <summary>The number of recent results that are kept for display and for the baseline latency.</summary>
     public const int MaxRecentResults = 60;
@@ -40,6 +40,9 @@ internal sealed class OperationState(
     private int? _timeoutsSinceSuccess;
 
     public ProbeOperation Operation => operation;
+
+    /// <summary>The probed endpoint, or null for the cluster probe.</summary>
+    public EndpointAddress? Endpoint { get; init; }
 
     /// <summary>The latest result, or null if no attempt has completed or the result is no longer current.</summary>
     public ProbeResult? Last
@@ -90,7 +93,7 @@ internal sealed class OperationState(
 
         if (lag is { } value)
         {
-            publish(new ProbeEvent.Started(operation, value));
+            observer.OnProbeEvent(Endpoint, new ProbeEvent.Started(operation, value));
         }
     }
 
@@ -108,13 +111,14 @@ internal sealed class OperationState(
     /// exporter pause makes the result unreliable, the attempt is counted as skipped instead.
     /// </summary>
     /// <param name="keepInFlight">True if attempts overlap. The caller must then maintain the in-flight age itself.</param>
-    public void End(ProbeResult result, Instant startedAt, Instant endedAt, bool keepInFlight = false)
+    /// <returns>The result as it was recorded, or null if it was discarded.</returns>
+    public ProbeResult? End(ProbeResult result, Instant startedAt, Instant endedAt, bool keepInFlight = false)
     {
         if (pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
         {
             DiscardAttempt(startedAt, keepInFlight);
             Skip(SkipReason.Paused);
-            return;
+            return null;
         }
 
         result = result.SentAt > Instant.Origin ? result : result with { SentAt = startedAt, Duration = endedAt - startedAt };
@@ -124,7 +128,8 @@ internal sealed class OperationState(
             EndedAtUtc = time.GetUtcNow(),
             IsThrottled = pauses.Throttling.WasThrottledDuring(result.SentAt, result.EndedAt),
         };
-        publish(new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result, keepInFlight) });
+        observer.OnProbeEvent(Endpoint, new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result, keepInFlight) });
+        return result;
     }
 
     /// <summary>
@@ -165,7 +170,7 @@ internal sealed class OperationState(
             }
         }
 
-        publish(new ProbeEvent.Skipped(operation, reason));
+        observer.OnProbeEvent(Endpoint, new ProbeEvent.Skipped(operation, reason));
     }
 
     /// <summary>

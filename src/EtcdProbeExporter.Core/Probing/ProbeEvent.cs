@@ -4,8 +4,8 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
-/// An event that probes publish to a <see cref="ProbeObserver"/>. Events update counters and histograms immediately. Current state, such as
-/// the values of gauges, is read from <see cref="EndpointSnapshot"/> instead.
+/// An event that probes publish to an <see cref="IProbeObserver"/>. Events update counters and histograms immediately. Current state, such
+/// as the values of gauges, is read from <see cref="EndpointSnapshot"/> instead.
 /// </summary>
 internal abstract record ProbeEvent
 {
@@ -53,9 +53,3 @@ internal enum SkipReason
     /// <summary>Never reported. The label value is public, so its series are still exported with the value 0.</summary>
     SlowWrites,
 }
-
-/// <summary>
-/// Receives the probe events of one cluster as they occur. It can be called on any thread. Events of one operation arrive in order.
-/// </summary>
-/// <param name="endpoint">The endpoint that the event concerns, or null for the cluster probe.</param>
-internal delegate void ProbeObserver(EndpointAddress? endpoint, ProbeEvent probeEvent);

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 using Google.Protobuf;
 
@@ -15,51 +16,62 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
     private const int MaxConflictAttempts = 10;
 
     private readonly string _keyName = key.ToStringUtf8();
-    private readonly ProbeConfiguration _options = cluster.Probe;
+    private readonly ClusterIdVerifier _verifier = new(cluster, key);
+    private long _sequence;
+    private long _modRevision; // The key's last known mod revision, used by conditional puts.
 
     /// <summary>The size of the written value, in bytes.</summary>
     public int ValueSize { get; init; } = cluster.Probe.ValueSize;
 
-    private long _sequence;
-    private long _modRevision; // The key's last known mod revision, used by conditional puts.
-
-    /// <summary>Writes the key. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
-    /// <param name="requiredConnection">The number of the connection that the request must use. See <see cref="ClusterIdVerifier"/>.</param>
-    public async Task<ProbeResult> PutAsync(EtcdClient client, int requiredConnection, CancellationToken cancellationToken)
+    /// <summary>Writes the key, but only to the expected cluster. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
+    /// <param name="endpoint">The label of the endpoint that the client is connected to.</param>
+    public async Task<ProbeResult> PutAsync(EtcdClient client, string endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var target = cluster.Keys.EnsureUnderPrefix(key);
-        var value = CreateNextValue();
-        return _options.Write switch
+        for (var isSecondPass = false; ; isSecondPass = true)
         {
-            WriteMode.Put => ProbeResult.From(
-                await client.PutAsync(target, value, requiredConnection, _options.Timeout, cancellationToken),
-                r => r.Header,
-                new KeyEvidence(_keyName, null)),
-            WriteMode.Commit => ProbeResult.From(
-                await client.CommitNoOpAsync(target, value, requiredConnection, _options.Timeout, cancellationToken),
-                r => r.Header,
-                new KeyEvidence(null, null)),
-            _ => throw new InvalidOperationException("write probes are disabled"),
-        };
+            var (failure, connection, isEtcd) = await _verifier.VerifyAsync(client, endpoint, timeout, cancellationToken);
+            if (failure is not null)
+            {
+                return failure.Value;
+            }
+
+            var target = cluster.Keys.EnsureUnderPrefix(key);
+            var (result, isNotSent) = cluster.Probe.Write switch
+            {
+                WriteMode.Put when isEtcd => ToWriteResult(
+                    await client.PutAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
+                    r => r.Header,
+                    new KeyEvidence(_keyName, null)),
+                WriteMode.Put => await ConditionalPutAsync(client, connection, timeout, cancellationToken),
+                WriteMode.Commit => ToWriteResult(
+                    await client.CommitNoOpAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
+                    r => r.Header,
+                    new KeyEvidence(null, null)),
+                _ => throw new InvalidOperationException("write probes are disabled"),
+            };
+
+            // The second pass does not retry a write. It runs only if the verified connection was replaced before the request was sent.
+            if (isSecondPass || !isNotSent)
+            {
+                return result;
+            }
+        }
     }
 
     /// <summary>
     /// Writes the key with the conditional transaction that Kubernetes uses, which is the write that kine supports. kine 0.14.3 and earlier
     /// reject a plain put. kine 0.16.4 acknowledges one but keeps the old value if any other key was written in the meantime.
     /// </summary>
-    public async Task<ProbeResult> ConditionalPutAsync(EtcdClient client, int requiredConnection, CancellationToken cancellationToken)
+    /// <param name="requiredConnection">The number of the connection that the request must use.</param>
+    internal async Task<(ProbeResult Result, bool IsNotSent)> ConditionalPutAsync(
+        EtcdClient client, int requiredConnection, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (_options.Write != WriteMode.Put)
-        {
-            return await PutAsync(client, requiredConnection, cancellationToken);
-        }
-
         var target = cluster.Keys.EnsureUnderPrefix(key);
         var startedAt = cluster.Time.GetTimestamp();
         for (var attempts = 1; ; attempts++)
         {
             var value = CreateNextValue();
-            var remaining = _options.Timeout - cluster.Time.GetElapsedTime(startedAt);
+            var remaining = timeout - cluster.Time.GetElapsedTime(startedAt);
             var response = await client.PutIfUnchangedAsync(
                 target, value, Interlocked.Read(ref _modRevision), requiredConnection, remaining, cancellationToken);
             var isWritten = response.IsOk && response.Message.Succeeded;
@@ -73,29 +85,33 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
             // response.
             if (!response.IsOk || isWritten)
             {
-                return ProbeResult.From(response, r => r.Header);
+                return ToWriteResult(response, r => r.Header);
             }
 
             if (attempts == MaxConflictAttempts)
             {
-                return ProbeResult.Failed(FailureReason.Other, $"all {attempts} write attempts conflicted with another writer");
+                return (ProbeResult.Failed(FailureReason.Other, $"all {attempts} write attempts conflicted with another writer"), false);
             }
         }
     }
 
     /// <summary>Sends a linearizable read, which the member serves after a quorum confirms that its data is current.</summary>
-    public async Task<ProbeResult> GetLinearizableAsync(EtcdClient client, CancellationToken cancellationToken)
+    public async Task<ProbeResult> GetLinearizableAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var response = await client.GetAsync(key, serializable: false, _options.Timeout, cancellationToken);
+        var response = await client.GetAsync(key, serializable: false, timeout, cancellationToken);
         return ProbeResult.From(response, r => r.Header, new KeyEvidence(_keyName, response.Message?.Kvs.FirstOrDefault()?.ModRevision));
     }
 
     /// <summary>Sends a serializable read, which the member serves from its local data, even if that data is stale.</summary>
-    public async Task<ProbeResult> GetLocalAsync(EtcdClient client, CancellationToken cancellationToken) =>
-        ProbeResult.From(await client.GetAsync(key, serializable: true, _options.Timeout, cancellationToken), r => r.Header);
+    public async Task<ProbeResult> GetLocalAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken) =>
+        ProbeResult.From(await client.GetAsync(key, serializable: true, timeout, cancellationToken), r => r.Header);
 
     private ByteString CreateNextValue() =>
         ProbeKeys.CreateValue(cluster.ExporterId, Interlocked.Increment(ref _sequence), cluster.Time.GetUtcNow(), ValueSize);
+
+    private static (ProbeResult Result, bool IsNotSent) ToWriteResult<TResponse>(
+        GrpcCallResult<TResponse> call, Func<TResponse, ResponseHeader?> getHeader, KeyEvidence? evidence = null)
+        where TResponse : class => (ProbeResult.From(call, getHeader, evidence), call.Failure is { IsNotSent: true });
 
     private static long GetModRevision(TxnResponse failedTxn) =>
         failedTxn.Responses.SelectMany(r => r.ResponseRange?.Kvs ?? []).FirstOrDefault()?.ModRevision ?? 0;

@@ -1,64 +1,58 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
-/// Runs one operation on a fixed schedule and records the results in <see cref="State"/>. The class knows nothing about etcd: its owner
-/// supplies the delegates.
+/// Runs one operation on a fixed schedule. <see cref="ProbeAsync"/> is the whole life of a probe, and a subclass supplies the request:
+/// <see cref="EndpointProbe"/> sends it through one endpoint, and <see cref="FailoverProbe"/> through any endpoint of the cluster.
 /// </summary>
-internal sealed class ScheduledProbe(
-    OperationState state, TickPace pace, ErrorBoundary errorBoundary, TimeProvider time, PauseDetector pauses)
+internal abstract class ScheduledProbe(OperationState state, TickPace pace, ErrorBoundary errorBoundary, ClusterContext cluster)
 {
-    /// <summary>
-    /// Performs one attempt. Any exception, except cancellation through the supplied token, is recorded with the failure reason
-    /// <c>internal</c>.
-    /// </summary>
-    public required Func<Tick, CancellationToken, Task<ProbeResult>> Execute { private get; init; }
-
-    /// <summary>
-    /// Returns whether the operation currently applies. If it does not, the tick counts as neither started nor skipped.
-    /// </summary>
-    public Func<bool>? ShouldRun { private get; init; }
-
-    /// <summary>Returns the reason to skip a tick, or null to run it.</summary>
-    public Func<Tick, SkipReason?>? GetSkipReason { private get; init; }
+    public ProbeOperation Operation => state.Operation;
 
     /// <summary>The results so far.</summary>
     public OperationState State => state;
 
-    /// <summary>Creates the schedule and runs the probe until canceled.</summary>
+    /// <summary>Whether the operation currently applies. If it does not, a tick counts as neither started nor skipped.</summary>
+    protected abstract bool IsApplicable { get; }
+
+    protected ClusterContext Cluster => cluster;
+
+    /// <summary>Calls <see cref="ProbeAsync"/> on every tick until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
-        var scheduler = new ProbeScheduler(errorBoundary, ProbeAsync, (_, reason) => state.Skip(reason), time, pauses);
-        return scheduler.RunAsync(TickSchedule.Create(time, pace.Interval, pace.Phase), cancellationToken);
+        var scheduler = new ProbeScheduler(errorBoundary, ProbeAsync, (_, reason) => state.Skip(reason), cluster.Time, cluster.Pauses);
+        return scheduler.RunAsync(TickSchedule.Create(cluster.Time, pace.Interval, pace.Phase), cancellationToken);
     }
 
     /// <summary>Runs one tick immediately, outside any schedule. Must not be combined with <see cref="RunAsync"/>.</summary>
     public Task ProbeNowAsync(long tickNumber, CancellationToken cancellationToken) =>
-        ProbeAsync(new Tick(tickNumber, time.Now()), cancellationToken);
+        ProbeAsync(new Tick(tickNumber, cluster.Time.Now()), cancellationToken);
 
-    /// <summary>Runs one tick. Calls must not overlap.</summary>
-    internal async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
+    /// <summary>Makes one attempt, and records its outcome and latency. Calls must not overlap.</summary>
+    public async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
     {
-        if (ShouldRun is not null && !ShouldRun())
+        if (!IsApplicable)
         {
             state.MarkNotApplicable();
             return;
         }
 
-        if (GetSkipReason?.Invoke(tick) is { } reason)
+        if (GetSkipReason(tick) is { } reason)
         {
             state.Skip(reason);
             return;
         }
 
-        var startedAt = time.Now();
+        var startedAt = cluster.Time.Now();
         state.Begin(startedAt, lag: (startedAt - tick.DueAt).AtLeast(TimeSpan.Zero));
         ProbeResult result;
         try
         {
-            result = await Execute(tick, cancellationToken);
+            // A timeout or an error from etcd is a result, not an exception. The result also holds the latency of the request.
+            result = await AttemptAsync(tick, cluster.Probe.Timeout, cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -77,6 +71,24 @@ internal sealed class ScheduledProbe(
             return;
         }
 
-        state.End(result, startedAt, time.Now());
+        // The event that End publishes counts the attempt, and then counts the failure or observes the latency (see ProbeCounters).
+        if (state.End(result, startedAt, cluster.Time.Now()) is { } recorded)
+        {
+            OnRecorded(recorded);
+        }
+    }
+
+    /// <summary>Returns the reason to skip a tick, or null to run it.</summary>
+    protected virtual SkipReason? GetSkipReason(Tick tick) => null;
+
+    /// <summary>
+    /// Performs the operation. Any exception, except cancellation through the token, is recorded with the failure reason <c>internal</c>.
+    /// </summary>
+    /// <param name="timeout">The deadline of each request.</param>
+    protected abstract Task<ProbeResult> AttemptAsync(Tick tick, TimeSpan timeout, CancellationToken cancellationToken);
+
+    /// <summary>Is called with each result that was counted.</summary>
+    protected virtual void OnRecorded(ProbeResult result)
+    {
     }
 }

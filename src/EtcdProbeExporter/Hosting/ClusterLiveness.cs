@@ -34,7 +34,7 @@ internal sealed class ClusterLiveness(ProbeConfiguration probe)
         : _hasProbingStopped ? "probes are overdue by more than a minute"
         : null;
 
-    /// <inheritdoc cref="ProbeObserver"/>
+    /// <inheritdoc cref="IProbeObserver.OnProbeEvent"/>
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
         // Only the cluster probe counts, because the start of an endpoint's probes waits for etcd. An attempt that never completes causes

@@ -17,7 +17,7 @@ namespace EtcdProbeExporter.Hosting;
 /// When a reload changes a cluster, the new instance starts on standby. Its predecessor keeps probing and publishing until the new instance
 /// has completed a probe round, so that the series have neither a gap nor stale values.
 /// </remarks>
-internal sealed class MonitoredCluster : IDisposable
+internal sealed class MonitoredCluster : IClusterObserver, IDisposable
 {
     /// <summary>Limits how long the previous configuration stays in use if the new probe interval is very long.</summary>
     private static readonly TimeSpan MaxStandbyDuration = TimeSpan.FromMinutes(2);
@@ -50,7 +50,7 @@ internal sealed class MonitoredCluster : IDisposable
         _instruments = new ClusterInstruments(metrics, context.Configuration, isStandby: predecessor is not null);
         try
         {
-            Monitor = new ClusterMonitor(context, OnEvaluated, OnProbeEvent, OnEvaluationFailed);
+            Monitor = new ClusterMonitor(context, this);
             if (predecessor is not null)
             {
                 Monitor.ContinueFrom(predecessor.Monitor);
@@ -161,14 +161,14 @@ internal sealed class MonitoredCluster : IDisposable
         }
     }
 
-    private void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
+    void IProbeObserver.OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
         Liveness.OnProbeEvent(endpoint, probeEvent);
         _history?.OnProbeEvent(endpoint, probeEvent);
         _instruments.OnProbeEvent(endpoint, probeEvent);
     }
 
-    private void OnEvaluated(ClusterState state)
+    void IClusterObserver.OnEvaluated(ClusterState state)
     {
         // The constructor's evaluation must not take over, because the reload can still fail.
         var isStandbyOver = _initialState is not null && Context.Time.GetElapsedTime(_standbyStartedAt) >= MaxStandbyDuration;
@@ -179,7 +179,7 @@ internal sealed class MonitoredCluster : IDisposable
         }
     }
 
-    private void OnEvaluationFailed()
+    void IClusterObserver.OnEvaluationFailed()
     {
         if (_initialState is null)
         {
@@ -189,7 +189,7 @@ internal sealed class MonitoredCluster : IDisposable
         Liveness.OnEvaluationFailed();
         Publish(() =>
         {
-            _instruments.ClearState();
+            _instruments.OnEvaluationFailed();
             return CreateEvaluationErrorReport();
         });
     }

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Probing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -37,10 +38,10 @@ internal static class TestDependencies
 
     /// <summary>Creates the context of an endpoint. It opens no connection until a call is made.</summary>
     public static EndpointContext CreateEndpointContext(
-        ClusterContext cluster, EndpointAddress? address = null, ProbeObserver? observer = null) => new(
+        ClusterContext cluster, EndpointAddress? address = null, IProbeObserver? observer = null) => new(
             address ?? new EndpointAddress("http", "127.0.0.1", 1),
             position: 1,
             new ProbeTimetable(cluster.Name, endpointCount: 1, cluster.Probe.Interval),
             cluster,
-            observer ?? (static (_, _) => { }));
+            observer ?? DelegateObserver.None);
 }

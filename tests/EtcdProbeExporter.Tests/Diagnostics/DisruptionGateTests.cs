@@ -6,6 +6,7 @@ using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Incidents;
@@ -301,7 +302,9 @@ public sealed class DisruptionGateTests
     {
         var (from, to) = (TestClusters.Now.AddYears(-1), TestClusters.Now.AddHours(-1));
         var certificate = new CertificateValidity(from, to, to);
-        var endpoints = state.Endpoints.Select(e => e with { Probes = e.Probes with { PeerPortCertificate = certificate } });
+        var result = new PeerCertificateResult(certificate);
+        var endpoints = state.Endpoints.Select(
+            e => e with { Probes = e.Probes with { OptionalResults = e.Probes.OptionalResults.With(result) } });
         return state with { Endpoints = [.. endpoints] };
     }
 

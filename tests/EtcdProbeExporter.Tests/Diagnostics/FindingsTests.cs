@@ -5,6 +5,7 @@ using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -266,8 +267,8 @@ public sealed class FindingsTests
         {
             ServerCertificate =
                 new CertificateValidity(TestClusters.Now.AddDays(-60), TestClusters.Now.AddDays(13), TestClusters.Now.AddDays(2)),
-            PeerPortCertificate =
-                new CertificateValidity(TestClusters.Now.AddDays(-60), TestClusters.Now.AddHours(5), TestClusters.Now.AddHours(5)),
+            OptionalResults = default(OptionalProbeResults).With(new PeerCertificateResult(
+                new CertificateValidity(TestClusters.Now.AddDays(-60), TestClusters.Now.AddHours(5), TestClusters.Now.AddHours(5)))),
             ClientCertificate = new(TestClusters.Now.AddYears(-1), TestClusters.Now.AddSeconds(-1), TestClusters.Now.AddSeconds(-1)),
         };
 

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Health.ProbeData;
@@ -23,7 +24,7 @@ public sealed class LeaseProblemDetectorTests
         string keepAlives, string puts, object? problem, string because) =>
         LeaseProblemDetector.Detect(EndpointWith(OperationWithTicks(ProbeOperation.Put, puts)) with
         {
-            Lease = new(OperationWithTicks(ProbeOperation.Lease, keepAlives), null, null),
+            OptionalResults = WithLease(new(OperationWithTicks(ProbeOperation.Lease, keepAlives), null, null)),
         })
             .Should().Be((LeaseProblem?)problem, because);
 
@@ -36,7 +37,7 @@ public sealed class LeaseProblemDetectorTests
         int? endedEarly, int? overdue, object? problem) =>
         LeaseProblemDetector.Detect(EndpointWith(OperationWithTicks(ProbeOperation.Put, "sss")) with
         {
-            Lease = new(OperationWithTicks(ProbeOperation.Lease, "sss"), Ago(endedEarly), Ago(overdue)),
+            OptionalResults = WithLease(new(OperationWithTicks(ProbeOperation.Lease, "sss"), Ago(endedEarly), Ago(overdue))),
         }).Should().Be((LeaseProblem?)problem);
 
     [Fact]
@@ -58,7 +59,7 @@ public sealed class LeaseProblemDetectorTests
         var leader = report.Endpoints[0].Probes with
         {
             Operations = [OperationWithTicks(ProbeOperation.Put, leaderPuts)],
-            IsNetworkSlow = isNetworkSlow,
+            OptionalResults = default(OptionalProbeResults).With(isNetworkSlow is bool isSlow ? new NetworkDelayResult(isSlow) : null),
         };
         report = report with { Endpoints = [report.Endpoints[0] with { Probes = leader }, .. report.Endpoints.Skip(1)] };
         var timedOut = TestClusters.CreateEndpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "error"))
@@ -66,11 +67,13 @@ public sealed class LeaseProblemDetectorTests
         var probes = report.Endpoints[1].Probes with
         {
             Operations = [OperationWithTicks(ProbeOperation.Put, "ssss")],
-            Lease = new(OperationWithTicks(ProbeOperation.Lease, "sttt") with { Last = timedOut }, null, null),
+            OptionalResults = WithLease(new(OperationWithTicks(ProbeOperation.Lease, "sttt") with { Last = timedOut }, null, null)),
         };
 
         EndpointFindings.CheckLeases(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
     }
 
     private static TimeSpan? Ago(int? seconds) => seconds is { } value ? TimeSpan.FromSeconds(value) : null;
+
+    private static OptionalProbeResults WithLease(LeaseSnapshot lease) => default(OptionalProbeResults).With(lease);
 }

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Tests.Hosting;
 
 /// <summary>Records all probe events and cluster states.</summary>
-internal sealed class RecordingObserver
+internal sealed class RecordingObserver : IClusterObserver
 {
     public IEnumerable<EndpointAddress> StartedEndpoints =>
         Events.Where(e => e.Event is ProbeEvent.ProbingStarted).Select(e => e.Endpoint!);
@@ -21,4 +21,8 @@ internal sealed class RecordingObserver
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => Events.Enqueue((endpoint, probeEvent));
 
     public void OnEvaluated(ClusterState state) => States.Enqueue(state);
+
+    public void OnEvaluationFailed()
+    {
+    }
 }

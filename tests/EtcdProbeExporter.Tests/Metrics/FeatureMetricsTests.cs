@@ -18,8 +18,7 @@ public sealed class FeatureMetricsTests
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", port.Number)] };
         var metrics = TestDependencies.CreateMetrics([]);
         using var instruments = new ClusterInstruments(metrics, cluster);
-        using var monitor = new ClusterMonitor(
-            TestDependencies.CreateClusterContext(cluster), state => instruments.Update(state), instruments.OnProbeEvent);
+        using var monitor = new ClusterMonitor(TestDependencies.CreateClusterContext(cluster), instruments);
 
         await monitor.CheckAsync(_ => { }, default);
         metrics.Refresh();

@@ -26,7 +26,7 @@ public sealed class ClusterMonitorTests : IDisposable
             Probe = new ProbeConfiguration { Interval = TimeSpan.FromMilliseconds(100), Timeout = TimeSpan.FromSeconds(5) },
         };
         var context = TestDependencies.CreateClusterContext(cluster);
-        _monitor = new ClusterMonitor(context, _observer.OnEvaluated, _observer.OnProbeEvent);
+        _monitor = new ClusterMonitor(context, _observer);
     }
 
     [Fact]

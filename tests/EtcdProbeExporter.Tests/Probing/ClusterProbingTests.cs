@@ -66,7 +66,7 @@ public sealed class ClusterProbingTests
     {
         var time = new AdjustableWallClock();
         var pauses = new PauseDetector(time);
-        var state = new OperationState(ProbeOperation.Put, static _ => { }, new ResultExpiry(Window, time, pauses), time, pauses);
+        var state = new OperationState(ProbeOperation.Put, DelegateObserver.None, new ResultExpiry(Window, time, pauses), time, pauses);
         state.End(new ProbeResult(), time.Now(), time.Now());
 
         time.Step = TimeSpan.FromDays(days);

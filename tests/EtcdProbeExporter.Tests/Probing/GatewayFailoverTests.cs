@@ -20,25 +20,25 @@ public sealed class GatewayFailoverTests
             Endpoints = [gateway.Address],
             Probe = new ProbeConfiguration { Write = WriteMode.None, Timeout = TimeSpan.FromSeconds(3) },
         };
-        using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration), static (_, _) => { });
+        using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration), DelegateObserver.None);
         await prober.RefreshStatusAsync(TimeSpan.FromSeconds(30), CancellationToken.None);
         var hungConnection = gateway.Requests[0].Connection;
         gateway.IsReadBlocked = request => request.Connection == hungConnection;
         await prober.CheckAsync(static _ => { }, CancellationToken.None);
 
         // The detector remembers four connections, so further ones displace the only one that reached the other member.
-        var detector = prober.Endpoints.Single().Member.KindDetector;
+        var detector = prober.Endpoints.Single().Endpoint.Member.KindDetector;
         foreach (var (connection, memberId) in new[] { (-1, 2UL), (-2, 1UL) })
         {
             detector.RecordResponse(connection, memberId);
         }
 
-        prober.Endpoints.Single().Kind.Should().Be(EndpointKind.Gateway);
+        prober.Endpoints.Single().Endpoint.Kind.Should().Be(EndpointKind.Gateway);
 
         await prober.CheckAsync(static _ => { }, CancellationToken.None);
 
         prober.GetSnapshot().GetLastResult(ProbeOperation.Get)!.Value.Failure.Should().BeNull();
-        prober.Endpoints.Single().Kind.Should().Be(EndpointKind.Gateway, "the winning connections say nothing about the others");
+        prober.Endpoints.Single().Endpoint.Kind.Should().Be(EndpointKind.Gateway, "the winning connections say nothing about the others");
     }
 
     /// <summary>More attempts would cancel the running ones, which a slow cluster may still complete within the timeout.</summary>
@@ -54,7 +54,7 @@ public sealed class GatewayFailoverTests
             Endpoints = [first.Address, second.Address],
             Probe = new ProbeConfiguration { Write = WriteMode.None, Timeout = TimeSpan.FromSeconds(3) },
         };
-        using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration), static (_, _) => { });
+        using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration), DelegateObserver.None);
         await prober.RefreshStatusAsync(TimeSpan.FromSeconds(30), CancellationToken.None);
         first.IsReadBlocked = second.IsReadBlocked = static _ => true;
         await prober.CheckAsync(static _ => { }, CancellationToken.None);

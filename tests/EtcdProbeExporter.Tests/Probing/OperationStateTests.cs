@@ -20,7 +20,7 @@ public sealed class OperationStateTests
         _pauses = new PauseDetector(_time);
         _pauses.RecordHeartbeat();
         var expiry = new ResultExpiry(TimeSpan.FromSeconds(LifetimeSeconds), _time, _pauses);
-        _state = new OperationState(ProbeOperation.Put, _events.Add, expiry, _time, _pauses);
+        _state = new OperationState(ProbeOperation.Put, new DelegateObserver(_events.Add), expiry, _time, _pauses);
     }
 
     [Fact]
@@ -36,7 +36,8 @@ public sealed class OperationStateTests
                 release.Wait();
             },
         };
-        var state = new OperationState(ProbeOperation.Put, _events.Add, new ResultExpiry(TimeSpan.Zero, _time, pauses), _time, pauses);
+        var state = new OperationState(
+            ProbeOperation.Put, new DelegateObserver(_events.Add), new ResultExpiry(TimeSpan.Zero, _time, pauses), _time, pauses);
         var probe = BlockingCall.Start(() => state.Begin(_time.Now()));
         await isBlocked.WaitAsync();
 

@@ -35,7 +35,8 @@ public sealed class ProbeKeyClientTests
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time);
         var probe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
 
-        async Task<long?> PutAsync() => (await probe.ConditionalPutAsync(peer.Client, 1, default)).Response?.Revision;
+        async Task<long?> PutAsync() =>
+            (await probe.ConditionalPutAsync(peer.Client, 1, cluster.Probe.Timeout, default)).Result.Response?.Revision;
 
         await peer.Client.StatusAsync(TimeSpan.FromSeconds(5), default);
         (await PutAsync()).Should().Be(101);
@@ -55,7 +56,7 @@ public sealed class ProbeKeyClientTests
         var probe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
         await peer.Client.StatusAsync(TimeSpan.FromSeconds(5), default);
 
-        (await probe.ConditionalPutAsync(peer.Client, 1, default)).Failure.Should().Be(FailureReason.Other);
+        (await probe.ConditionalPutAsync(peer.Client, 1, cluster.Probe.Timeout, default)).Result.Failure.Should().Be(FailureReason.Other);
 
         peer.Methods.Count(method => method == "Txn").Should().Be(10);
     }

@@ -26,9 +26,9 @@ public sealed class RequestLatencyTests
         });
         using var connection = new GrpcConnection(server.Address, null, TimeSpan.FromSeconds(30), _ => { }, time);
         var pauses = new PauseDetector(time);
-        var state =
-            new OperationState(ProbeOperation.GetLocal, _ => { }, new ResultExpiry(TimeSpan.FromHours(1), time, pauses), time, pauses);
-        var probe = new ScheduledProbe(
+        var state = new OperationState(
+            ProbeOperation.GetLocal, DelegateObserver.None, new ResultExpiry(TimeSpan.FromHours(1), time, pauses), time, pauses);
+        var probe = new StubProbe(
             state,
             new TickPace(TimeSpan.FromSeconds(1), 0),
             TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),

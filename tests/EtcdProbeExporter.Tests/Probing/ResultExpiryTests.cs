@@ -23,7 +23,7 @@ public sealed class ResultExpiryTests
     public async Task Status_and_member_list_expire_if_they_are_not_polled_again()
     {
         await using var member = await FakeEtcdMember.StartAsync(1);
-        using var prober = new EndpointProber(CreateEndpoint(member), EndpointSource.Configured);
+        using var prober = new EndpointProber(CreateEndpoint(member), EndpointSource.Configured, OptionalProbeCatalog.All);
         await prober.Endpoint.Connection.UseAsync(client => prober.Endpoint.Requests.SendReadsAsync(client, CancellationToken.None));
         prober.GetSnapshot().Should().Match<EndpointSnapshot>(s => s.Sample != null && s.Members != null);
 
@@ -39,7 +39,7 @@ public sealed class ResultExpiryTests
         using var endpoint = CreateEndpoint(member);
         await endpoint.Connection.UseAsync(client => endpoint.Requests.SendReadsAsync(client, CancellationToken.None));
         var probe = new LargeValueProbe(endpoint);
-        await probe.TryPutAsync(new Tick(endpoint.Cluster.Probe.LargeValueEvery - 1, _time.Now()), CancellationToken.None);
+        await probe.TryReplacePutAsync(new Tick(endpoint.Cluster.Probe.LargeValueEvery - 1, _time.Now()), CancellationToken.None);
         _time.Advance(TimeSpan.FromMinutes(3));
         probe.AreDropped.Should().BeFalse();
 
@@ -53,7 +53,7 @@ public sealed class ResultExpiryTests
     {
         await using var member = await FakeEtcdMember.StartAsync(1);
         var configuration = ClusterConfiguration.Default with { Endpoints = [member.Address] };
-        using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration, _time), static (_, _) => { });
+        using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration, _time), DelegateObserver.None);
         await prober.CheckAsync(static _ => { }, CancellationToken.None);
         var earlier = prober.GetSnapshot();
 

@@ -259,15 +259,16 @@ public sealed class ScheduledProbeTests : IDisposable
 
     public void Dispose() => _stop.Dispose();
 
-    private ScheduledProbe Start()
+    private StubProbe Start()
     {
         var probe = CreateProbe();
         _ = probe.RunAsync(_stop.Token);
         return probe;
     }
 
-    private ScheduledProbe CreateProbe() => new(
-        new OperationState(ProbeOperation.Put, _events.Add, new ResultExpiry(TimeSpan.FromHours(1), _time, _pauses), _time, _pauses),
+    private StubProbe CreateProbe() => new(
+        new OperationState(
+            ProbeOperation.Put, new DelegateObserver(_events.Add), new ResultExpiry(TimeSpan.FromHours(1), _time, _pauses), _time, _pauses),
         new TickPace(Interval, 0.5),
         TestDependencies.CreateErrorBoundary(_errors),
         _time,
@@ -275,7 +276,7 @@ public sealed class ScheduledProbeTests : IDisposable
     {
         Execute = (_, _) => _pendingResult.Task,
         ShouldRun = () => _shouldRun,
-        GetSkipReason = _ => _skipReason,
+        ShouldSkip = () => _skipReason,
     };
 
     /// <summary>Advances the clock to half a second after the next tick.</summary>

@@ -14,7 +14,10 @@ internal sealed class GrpcConnection : IDisposable
     /// <summary>The failure of a call that was pinned to a connection that has since been replaced. The request was not sent.</summary>
     public static readonly GrpcFailure NotSent = GrpcFailure.Unreachable(
         GrpcFailureKind.ConnectionLost,
-        "the connection was lost before the request was sent; a new connection is not used until its cluster ID is verified");
+        "the connection was lost before the request was sent; a new connection is not used until its cluster ID is verified") with
+    {
+        IsNotSent = true,
+    };
 
     /// <summary>
     /// The default gRPC limit for a received message, in bytes. It is checked before memory is allocated for the message.

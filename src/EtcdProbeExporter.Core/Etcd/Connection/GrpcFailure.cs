@@ -13,6 +13,9 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
     /// <summary>The specific connection problem, or null if none was identified.</summary>
     public ConnectionProblem? Problem { get => field ?? InferProblem(Kind, Code); init; }
 
+    /// <summary>Whether the request was not sent, because the connection that it was pinned to had been replaced.</summary>
+    public bool IsNotSent { get; init; }
+
     public static GrpcFailure FromStatus(StatusCode code, string message) => new(GrpcFailureKind.Status, code, message);
 
     public static GrpcFailure Protocol(StatusCode code, string detail) => new(GrpcFailureKind.Protocol, code, detail);

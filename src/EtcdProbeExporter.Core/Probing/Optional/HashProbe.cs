@@ -45,7 +45,7 @@ internal sealed class HashProbe(
     private int _reservedEpoch;
     private long _lastScanEndedAt; // A timestamp.
 
-    private IEnumerable<EndpointAddress> Addresses => prober.Endpoints.Select(e => e.Address);
+    private IEnumerable<EndpointAddress> Addresses => prober.Endpoints.Select(e => e.Endpoint.Address);
 
     private bool IsPeriodic => cluster.Probe.HashCheckInterval > TimeSpan.Zero;
 
@@ -229,7 +229,7 @@ internal sealed class HashProbe(
     private async Task<IReadOnlyList<MemberHash>> GetHashesAsync(long revision, CancellationToken cancellationToken)
     {
         var hashes = new List<MemberHash>();
-        foreach (var endpoint in prober.Endpoints.Where(e => e.Kind.RepresentsMember()))
+        foreach (var endpoint in prober.Endpoints.Select(e => e.Endpoint).Where(e => e.Kind.RepresentsMember()))
         {
             if (await GetHashAsync(endpoint, revision, cancellationToken) is { } hash
                 && hashes.TrueForAll(h => h.MemberId != hash.MemberId))

@@ -27,23 +27,25 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
-    private readonly ProbeKeyClient _keyProbe = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
+    private readonly ProbeKeyClient _key = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
-    private volatile Outcome? _latest;
+    private volatile LargeValueResult? _latest;
 
     /// <summary>Whether large values block their connection while small requests succeed, or null if that is not currently known.</summary>
-    public bool? AreDropped =>
-        _latest is { } latest && !endpoint.Expiry.HasExpired(latest.RecordedAt, OutcomeLifetime) ? latest.IsDropped : null;
+    public bool? AreDropped => Current?.IsDropped;
+
+    private LargeValueResult? Current =>
+        _latest is { } latest && !endpoint.Expiry.HasExpired(latest.RecordedAt, OutcomeLifetime) ? latest : null;
 
     /// <summary>The time for three attempts, because some are inconclusive. Each waits for the rate limit and then for its tick.</summary>
     private TimeSpan OutcomeLifetime => (MinInterval + (_cluster.Probe.Interval * _cluster.Probe.LargeValueEvery)) * 3;
 
-    public void AddResults(OptionalProbeResults results) => results.AreLargeValuesDropped = AreDropped;
+    public object? GetResult() => Current;
 
     /// <summary>Sends a large put if one is due on this tick.</summary>
     /// <returns>The result if the put succeeded quickly, or null if the caller should send the regular put.</returns>
-    public async ValueTask<ProbeResult?> TryPutAsync(Tick tick, CancellationToken cancellationToken)
+    public async ValueTask<ProbeResult?> TryReplacePutAsync(Tick tick, CancellationToken cancellationToken)
     {
         var ticksPerMinute = (int)(MinInterval / _cluster.Probe.Interval);
         var isTurn = ProbeTimetable.IsTurn(endpoint.Position, tick, _cluster.Probe.LargeValueEvery, ticksPerMinute);
@@ -71,7 +73,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
 
             if (attempt.IsDropped is { } isDropped)
             {
-                _latest = new Outcome(isDropped, _cluster.Time.Now());
+                _latest = new LargeValueResult(isDropped, _cluster.Time.Now());
             }
 
             _nextAttemptAt = attempt.IsDropped == true ? Instant.Origin : _cluster.Time.Now() + MinInterval;
@@ -89,8 +91,8 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
 
     private async Task<Attempt> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var putResult = await new ClusterIdVerifier(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken);
-        var lastResult = putResult.Succeeded ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
+        var putResult = await _key.PutAsync(client, endpoint.Address.Label, _cluster.Probe.Timeout, cancellationToken);
+        var lastResult = putResult.Succeeded ? await _key.GetLocalAsync(client, _cluster.Probe.Timeout, cancellationToken) : putResult;
 
         // A known cluster ID shows that the connection carried small requests before the large one.
         var isDropped = lastResult.Failure == FailureReason.Timeout && client.ObservedCluster is not null
@@ -114,6 +116,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
     /// <param name="Put">The result of the large put if it succeeded, otherwise null.</param>
     /// <param name="IsDropped">Whether the large value blocked the connection, or null if the attempt was inconclusive.</param>
     private sealed record Attempt(ProbeResult? Put, bool? IsDropped);
-
-    private sealed record Outcome(bool IsDropped, Instant RecordedAt);
 }
+
+/// <summary>The latest conclusive attempt of <see cref="LargeValueProbe"/>.</summary>
+internal sealed record LargeValueResult(bool IsDropped, Instant RecordedAt);

@@ -12,8 +12,9 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// <remarks>
 /// The first lease, and then one lease per hour, is abandoned and replaced to verify that it expires. Calls must not overlap.
 /// </remarks>
-/// <param name="guardedPut">Ensures that a lease is granted only by the expected cluster.</param>
-internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfiguration options, TimeProvider time)
+/// <param name="verifier">Ensures that a lease is granted only by the expected cluster.</param>
+/// <param name="endpoint">The label of the endpoint.</param>
+internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, ProbeConfiguration options, TimeProvider time)
 {
     public static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromHours(1);
 
@@ -47,7 +48,7 @@ internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfigurati
     /// Sends one keep-alive, first requesting a lease if none is held. The keep-alive is a single call instead of a long-lived stream,
     /// which takes one packet instead of three.
     /// </summary>
-    public async Task<ProbeResult> KeepAliveAsync(EtcdClient client, CancellationToken cancellationToken)
+    public async Task<ProbeResult> KeepAliveAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var isExpiryCheckDue = _lastAbandonedAt is not { } lastAbandonedAt || time.Now() - lastAbandonedAt >= ExpiryCheckInterval;
         if (_held is not null && _abandoned is null && isExpiryCheckDue)
@@ -57,11 +58,11 @@ internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfigurati
             _lastAbandonedAt = time.Now();
         }
 
-        var result = await RenewAsync(client, cancellationToken);
+        var result = await RenewAsync(client, timeout, cancellationToken);
         if (result.Succeeded && _abandoned is { } abandoned
             && time.Now() >= abandoned.RenewedAt.Monotonic + abandoned.Ttl + LeaseProbe.ExpiryGracePeriod)
         {
-            await CheckExpiryAsync(abandoned, client, cancellationToken);
+            await CheckExpiryAsync(abandoned, client, timeout, cancellationToken);
         }
 
         return result;
@@ -77,18 +78,18 @@ internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfigurati
         return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, timeout, default)));
     }
 
-    private async Task<ProbeResult> RenewAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<ProbeResult> RenewAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
     {
         for (var isSecondAttempt = false; ; isSecondAttempt = true)
         {
-            if (_held is null && await GrantAsync(client, cancellationToken) is { } failure)
+            if (_held is null && await GrantAsync(client, timeout, cancellationToken) is { } failure)
             {
                 return failure;
             }
 
             var held = _held!;
             var sentAt = (time.Now(), time.GetUtcNow());
-            var response = await client.KeepLeaseAliveAsync(held.Id, options.Timeout, cancellationToken);
+            var response = await client.KeepLeaseAliveAsync(held.Id, timeout, cancellationToken);
             var result = ProbeResult.From(response, r => r.Header);
             if (!response.IsOk || result.Response is not { } metadata)
             {
@@ -123,16 +124,16 @@ internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfigurati
     }
 
     /// <summary>Requests a lease. Returns the failure, or null if the lease was granted.</summary>
-    private async Task<ProbeResult?> GrantAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<ProbeResult?> GrantAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var (failure, connection, _) = await guardedPut.VerifyClusterAsync(client, cancellationToken);
+        var (failure, connection, _) = await verifier.VerifyAsync(client, endpoint, timeout, cancellationToken);
         if (failure is not null)
         {
             return failure;
         }
 
         var sentAt = (time.Now(), time.GetUtcNow());
-        var response = await client.GrantLeaseAsync(GetTtl(options), connection, options.Timeout, cancellationToken);
+        var response = await client.GrantLeaseAsync(GetTtl(options), connection, timeout, cancellationToken);
         var result = ProbeResult.From(response, r => r.Header);
         if (!response.IsOk || result.Response is not { } metadata)
         {
@@ -147,9 +148,9 @@ internal sealed class LeaseKeeper(ClusterIdVerifier guardedPut, ProbeConfigurati
     /// Checks whether the abandoned lease has expired. Call this only after a successful keep-alive, because a follower that cannot reach
     /// its leader retries the request in a tight loop (etcd server/etcdserver/v3_server.go: leaseTimeToLive).
     /// </summary>
-    private async Task CheckExpiryAsync(HeldLease abandoned, EtcdClient client, CancellationToken cancellationToken)
+    private async Task CheckExpiryAsync(HeldLease abandoned, EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var response = await client.LeaseTimeToLiveAsync(abandoned.Id, options.Timeout, cancellationToken);
+        var response = await client.LeaseTimeToLiveAsync(abandoned.Id, timeout, cancellationToken);
         if (!response.IsOk || ResponseMetadata.From(response.Message.Header) is not { } metadata)
         {
             return; // The next tick retries.

@@ -1,10 +1,17 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing.Optional;
 
 /// <summary>Sends one lease keep-alive per tick through one endpoint. <see cref="LeaseKeeper"/> manages the lease.</summary>
-internal sealed class LeaseProbe : IOptionalProbe
+internal sealed class LeaseProbe(EndpointContext endpoint)
+    : ScheduledProbe(
+        endpoint.CreateOperationState(ProbeOperation.Lease),
+        endpoint.GetPace(ProbeOperation.Lease),
+        endpoint.CreateErrorBoundary(ProbeOperation.Lease),
+        endpoint.Cluster),
+    IOptionalProbe
 {
     /// <summary>
     /// How long after its expiry a lease must be gone. etcd revokes 1,000 leases per second (etcd server/lease/lessor.go: leaseRevokeRate),
@@ -12,57 +19,56 @@ internal sealed class LeaseProbe : IOptionalProbe
     /// </summary>
     public static readonly TimeSpan ExpiryGracePeriod = TimeSpan.FromSeconds(30);
 
-    private readonly EndpointContext _endpoint;
-    private readonly Func<ProbeResult?> _getLastPut;
-    private readonly LeaseKeeper _keeper;
-    private readonly ScheduledProbe _keepAlives;
+    private readonly LeaseKeeper _keeper = new(
+        new ClusterIdVerifier(endpoint.Cluster, endpoint.Cluster.Keys.ForEndpoint(endpoint.Address.Label)),
+        endpoint.Address.Label,
+        endpoint.Cluster.Probe,
+        endpoint.Cluster.Time);
 
-    /// <param name="getLastPut">Returns the result of the endpoint's latest regular put.</param>
-    public LeaseProbe(EndpointContext endpoint, Func<ProbeResult?> getLastPut)
+    // A lease is requested only while puts succeed, so that a grant that cannot succeed does not cost a raft proposal on every tick.
+    protected override bool IsApplicable =>
+        endpoint.IsKnownMember && endpoint.ShouldProbe(ProbeOperation.Lease)
+        && (!_keeper.NeedsGrant || endpoint.FindOperation(ProbeOperation.Put)?.Last is { Succeeded: true });
+
+    public void AddLoops(LoopGroup loops) => loops.Add(endpoint.CreateErrorBoundary(ExporterComponent.Probe, "probe scheduler"), RunAsync);
+
+    public object? GetResult()
     {
-        _endpoint = endpoint;
-        _getLastPut = getLastPut;
-        _keeper = new LeaseKeeper(endpoint.Requests.ClusterIdVerifier, endpoint.Cluster.Probe, endpoint.Cluster.Time);
-        _keepAlives = endpoint.CreateScheduledProbe(ProbeOperation.Lease, (_, token) => KeepAliveAsync(token), ShouldRun);
-    }
-
-    public void AddLoops(LoopGroup loops) =>
-        loops.Add(_endpoint.CreateErrorBoundary(ExporterComponent.Probe, "probe scheduler"), _keepAlives.RunAsync);
-
-    public void AddResults(OptionalProbeResults results)
-    {
-        if (_endpoint.IsKnownMember && _endpoint.Unsupported.IsSupported(ProbeOperation.Lease))
+        if (!endpoint.IsKnownMember || !endpoint.Unsupported.IsSupported(ProbeOperation.Lease))
         {
-            var overdueDuration = _endpoint.Expiry.HasExpired(_keeper.OverdueConfirmedAt) ? null : _keeper.OverdueDuration;
-            results.Lease = new LeaseSnapshot(_keepAlives.State.GetSnapshot(), _keeper.TimeSinceEarlyExpiry, overdueDuration);
+            return null;
         }
+
+        var overdueDuration = endpoint.Expiry.HasExpired(_keeper.OverdueConfirmedAt) ? null : _keeper.OverdueDuration;
+        return new LeaseSnapshot(State.GetSnapshot(), _keeper.TimeSinceEarlyExpiry, overdueDuration);
     }
 
     public async Task CleanUpAsync()
     {
-        using var connection = _endpoint.Connection.Acquire();
+        using var connection = endpoint.Connection.Acquire();
         await _keeper.RevokeAsync(connection.Client);
     }
 
-    // A lease is requested only while puts succeed, so that a grant that cannot succeed does not cost a raft proposal on every tick.
-    private bool ShouldRun() =>
-        _endpoint.IsKnownMember && _endpoint.ShouldProbe(ProbeOperation.Lease)
-        && (!_keeper.NeedsGrant || _getLastPut() is { Succeeded: true });
-
-    private async Task<ProbeResult> KeepAliveAsync(CancellationToken cancellationToken)
+    protected override async Task<ProbeResult> AttemptAsync(Tick tick, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var connection = _endpoint.Connection.Acquire();
-        var call = _endpoint.Requests.SendAndRecordAsync(
-            ProbeOperation.Lease, connection.Client, () => _keeper.KeepAliveAsync(connection.Client, cancellationToken));
-        await _endpoint.WaitUntilCompletedOrSlowAsync(call);
+        using var connection = endpoint.Connection.Acquire();
+        var call = KeepAliveAsync(connection.Client, timeout, cancellationToken);
+        await endpoint.WaitUntilCompletedOrSlowAsync(call);
         if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
         {
-            await _endpoint.MemberList.CheckLivenessAsync(call, _endpoint.SlowCallThreshold, cancellationToken);
+            await endpoint.MemberList.CheckLivenessAsync(call, endpoint.SlowCallThreshold, cancellationToken);
         }
 
         var result = await call;
-        _endpoint.Member.RecordIds(result.Response?.ClusterId, result.Response?.MemberId);
+        endpoint.Member.RecordIds(result.Response?.ClusterId, result.Response?.MemberId);
         return result;
+    }
+
+    private async Task<ProbeResult> KeepAliveAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var connectionsBefore = client.ConnectionCount;
+        var result = await _keeper.KeepAliveAsync(client, timeout, cancellationToken);
+        return endpoint.Requests.RecordResult(Operation, client, connectionsBefore, result);
     }
 }
 

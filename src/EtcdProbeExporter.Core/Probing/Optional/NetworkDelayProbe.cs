@@ -39,7 +39,11 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
         [.., var last] => !last.WasOvertaken,
     };
 
-    public void AddResults(OptionalProbeResults results) => results.IsNetworkSlow = IsSlow;
+    public object? GetResult() => IsSlow is { } isSlow ? new NetworkDelayResult(isSlow) : null;
+
+    // Racing two operations gives enough evidence. Racing all of them would double the requests to a member that is already slow.
+    public Task OnSlowCallAsync(ProbeOperation operation, Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken) =>
+        operation is ProbeOperation.Put or ProbeOperation.GetLocal ? RaceAsync(call, client, cancellationToken) : Task.CompletedTask;
 
     /// <summary>
     /// Races a MemberList request against a call that has just become slow, and completes when the call does. The race is skipped after an
@@ -100,3 +104,6 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
         return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? _time.Now() : null;
     }
 }
+
+/// <summary>The conclusion from the recent races. See <see cref="NetworkDelayProbe.IsSlow"/>.</summary>
+internal sealed record NetworkDelayResult(bool IsSlow);

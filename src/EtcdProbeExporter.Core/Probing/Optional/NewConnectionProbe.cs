@@ -21,7 +21,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     private const int FailureThreshold = 3;
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
-    private volatile ConfirmedFailure? _failure;
+    private volatile NewConnectionFailure? _failure;
     private int _consecutiveFailures;
     private int _credentialsVersion = endpoint.Cluster.Credentials.Version;
 
@@ -30,8 +30,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
         + (CheckInterval * (1 + TickSchedule.ComputePhase($"{endpoint.Address.Label} new connections")));
 
     /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
-    public GrpcFailure? Error =>
-        _failure is { } failure && !endpoint.Expiry.HasExpired(failure.RecordedAt, CheckInterval) ? failure.Error : null;
+    public GrpcFailure? Error => Current?.Error;
 
     /// <summary>
     /// Whether an attempt is due. A credential change also makes one due, because the existing connection does not reveal that the new
@@ -39,10 +38,13 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     /// </summary>
     public bool IsDue => _cluster.Time.Now() >= _nextAttemptAt || _cluster.Credentials.Version != _credentialsVersion;
 
+    private NewConnectionFailure? Current =>
+        _failure is { } failure && !endpoint.Expiry.HasExpired(failure.RecordedAt, CheckInterval) ? failure : null;
+
     public void AddLoops(LoopGroup loops) =>
         loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Connection, "new connection check"), CheckIfDueAsync);
 
-    public void AddResults(OptionalProbeResults results) => results.NewConnectionError = Error;
+    public object? GetResult() => Current;
 
     /// <summary>Opens a connection if an attempt is due. Returns the delay before this method should be called again.</summary>
     public async Task<TimeSpan> CheckIfDueAsync(CancellationToken cancellationToken)
@@ -65,7 +67,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
         var isAccepted = response.IsOk || response.Failure.Kind == GrpcFailureKind.Status; // An error status is also a response.
         var isBlocked = !isAccepted && IsExistingConnectionResponsive(startedAt);
         _consecutiveFailures = isBlocked ? _consecutiveFailures + 1 : 0;
-        _failure = _consecutiveFailures >= FailureThreshold ? new ConfirmedFailure(response.Failure!, _cluster.Time.Now()) : null;
+        _failure = _consecutiveFailures >= FailureThreshold ? new NewConnectionFailure(response.Failure!, _cluster.Time.Now()) : null;
         return isBlocked ? RetryInterval : CheckInterval;
     }
 
@@ -76,6 +78,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     private bool IsExistingConnectionResponsive(Instant startedAt) =>
         endpoint.Member.MemberList is { UnresponsiveSince: null, ReceivedAt: { } receivedAt }
         && receivedAt >= startedAt - (MemberListProbe.GetPollInterval(_cluster.Probe.Interval) * 2);
-
-    private sealed record ConfirmedFailure(GrpcFailure Error, Instant RecordedAt);
 }
+
+/// <summary>A confirmed failure of new connections to an endpoint whose existing connection works.</summary>
+internal sealed record NewConnectionFailure(GrpcFailure Error, Instant RecordedAt);

@@ -1,24 +1,43 @@
-using EtcdProbeExporter.Etcd.Connection;
+using System.Collections.Immutable;
 
 namespace EtcdProbeExporter.Probing.Optional;
 
-/// <summary>
-/// Collects the results of the optional probes for one <see cref="EndpointSnapshot"/>, which documents the properties. The class is mutable
-/// so that the probes do not each copy the snapshot. A disabled probe leaves its property null.
-/// </summary>
-internal sealed class OptionalProbeResults
+/// <summary>An immutable set of the results of one endpoint's optional probes, in which each result is identified by its type.</summary>
+internal readonly struct OptionalProbeResults
 {
-    public LeaseSnapshot? Lease { get; set; }
+    private readonly object?[]? _results;
 
-    public OperationSnapshot? Watch { get; set; }
+    private OptionalProbeResults(object?[] results) => _results = results;
 
-    public TimeSpan? WatchDelayUnderLoad { get; set; }
+    public static OptionalProbeResults Collect(ImmutableArray<IOptionalProbe> probes)
+    {
+        var results = new object?[probes.Length];
+        for (var i = 0; i < results.Length; i++)
+        {
+            results[i] = probes[i].GetResult();
+        }
 
-    public bool? AreLargeValuesDropped { get; set; }
+        return new OptionalProbeResults(results);
+    }
 
-    public bool? IsNetworkSlow { get; set; }
+    /// <summary>Returns the result of a type, or null if its probe is disabled or has no current result.</summary>
+    public T? Find<T>()
+        where T : class
+    {
+        foreach (var result in _results ?? []) // Avoids LINQ allocations: this runs many times per evaluation.
+        {
+            if (result is T match)
+            {
+                return match;
+            }
+        }
 
-    public CertificateValidity? PeerPortCertificate { get; set; }
+        return null;
+    }
 
-    public GrpcFailure? NewConnectionError { get; set; }
+    public IEnumerable<T> FindAll<T>() => (_results ?? []).OfType<T>();
+
+    /// <summary>Returns a copy in which the result of a type is replaced, or is removed if <paramref name="result"/> is null.</summary>
+    public OptionalProbeResults With<T>(T? result)
+        where T : class => new([.. (_results ?? []).Where(other => other is not T), result]);
 }

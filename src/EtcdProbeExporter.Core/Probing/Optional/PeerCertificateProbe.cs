@@ -18,13 +18,15 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
     private static readonly TimeSpan UnknownMemberRetryInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxHandshakeTimeout = TimeSpan.FromSeconds(2);
 
-    private volatile CertificateValidity? _certificate; // Null if none has been fetched or peers do not verify certificates.
+    private volatile PeerCertificateResult? _latest; // Null if none has been fetched or peers do not verify certificates.
     private ClusterMember? _self; // Kept while the member is down, because it cannot rejoin with an expired certificate.
 
     public void AddLoops(LoopGroup loops) =>
         loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Connection, "peer port check"), CheckAsync);
 
-    public void AddResults(OptionalProbeResults results) => results.PeerPortCertificate = _certificate;
+    public object? GetResult() => _latest;
+
+    public Task RunOnceAsync(CancellationToken cancellationToken) => CheckAsync(cancellationToken);
 
     /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
@@ -37,25 +39,25 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
 
         if (FindHttpsUrl(self.PeerUrls) is not { } address)
         {
-            _certificate = null;
+            _latest = null;
             return MaxInterval;
         }
 
         if (await FetchCertificateAsync(address, endpoint.Cluster, cancellationToken) is not { } certificate)
         {
             // The expiry of the known certificate still applies.
-            return _certificate is { } known ? GetNextCheckDelay(known).AtMost(RetryInterval) : MinInterval;
+            return _latest?.Certificate is { } known ? GetNextCheckDelay(known).AtMost(RetryInterval) : MinInterval;
         }
 
         // etcd reuses its generated certificates after they expire and never verifies them, so their dates are irrelevant (etcd
         // client/pkg/transport/listener.go: SelfCert, ClientConfig).
         if (certificate.IsPeerAutoTls)
         {
-            _certificate = null;
+            _latest = null;
             return MaxInterval;
         }
 
-        _certificate = certificate;
+        _latest = new PeerCertificateResult(certificate);
         return GetNextCheckDelay(certificate);
     }
 
@@ -98,3 +100,6 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
         return certificate;
     }
 }
+
+/// <summary>The certificate that a member presents on its peer port.</summary>
+internal sealed record PeerCertificateResult(CertificateValidity Certificate);

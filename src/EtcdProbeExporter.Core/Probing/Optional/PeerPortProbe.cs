@@ -93,7 +93,9 @@ internal sealed class PeerPortProbe(ClusterContext cluster)
                 {
                     PeerPort = GetOutcome(entry, isSameProcess: entry.ReconnectCount == endpoint.ReconnectCount),
                 },
-                PeerPortCertificate = entry.Certificate ?? endpoint.PeerPortCertificate,
+                OptionalResults = entry.Certificate is { } certificate
+                    ? endpoint.OptionalResults.With(new PeerCertificateResult(certificate))
+                    : endpoint.OptionalResults,
             };
 
     /// <summary>

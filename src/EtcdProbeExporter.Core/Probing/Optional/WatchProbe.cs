@@ -40,7 +40,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
     public void AddLoops(LoopGroup loops) => loops.Add(_errorBoundary, token => endpoint.Connection.RunStreamAsync(WatchAsync, token));
 
-    public void AddResults(OptionalProbeResults results) => results.Watch = _state.GetSnapshot();
+    public object GetResult() => _state.GetSnapshot();
 
     /// <summary>Stops expecting events, now and for any later put, so that no attempt stays in flight.</summary>
     public Task CleanUpAsync()
@@ -73,8 +73,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     }
 
     /// <summary>Expects the event for a cluster put that was acknowledged at <paramref name="revision"/>.</summary>
-    /// <param name="sentAt">When the put was sent, on the monotonic clock.</param>
-    public void Expect(long revision, Instant sentAt)
+    public void OnClusterPut(long revision, Instant sentAt)
     {
         if (!endpoint.ShouldProbe(ProbeOperation.Watch))
         {
@@ -103,8 +102,8 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
         }
     }
 
-    /// <summary>Fails the expected event if it has not arrived. Called when its timeout has elapsed.</summary>
-    public void Expire(long revision)
+    /// <summary>Fails the expected event if it has not arrived.</summary>
+    public void OnClusterPutDeadline(long revision)
     {
         Instant sentAt;
         ProbeResult result;

@@ -42,17 +42,15 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
     private int _pageSize = 500; // The page size that kubectl uses. It is halved if a response exceeds the message size limit.
     private bool _wasStarved;
     private string? _readError;
-    private volatile Measurement? _latest;
+    private volatile WatchStarvationResult? _latest;
 
     public void AddLoops(LoopGroup loops) => loops.AddRecurring(
         endpoint.CreateErrorBoundary(ExporterComponent.Watch, "watch probe under read load"),
         CheckAsync,
         initialDelay: CheckInterval * TickSchedule.ComputePhase(endpoint.Address.Label)); // Staggers the members of a cluster.
 
-    /// <summary>Adds the longest watch delay in the latest confirmed measurement, unless it has expired.</summary>
-    public void AddResults(OptionalProbeResults results) =>
-        results.WatchDelayUnderLoad =
-            _latest is { } latest && !endpoint.Expiry.HasExpired(latest.TakenAt, MeasurementLifetime) ? latest.Delay : null;
+    /// <summary>Returns the longest watch delay in the latest confirmed measurement, unless it has expired.</summary>
+    public object? GetResult() => _latest is { } latest && !endpoint.Expiry.HasExpired(latest.TakenAt, MeasurementLifetime) ? latest : null;
 
     /// <summary>
     /// Returns the exclusive range end for a key prefix. If there is none, returns a NUL byte, which etcd interprets as the end of the
@@ -93,7 +91,7 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
         _wasStarved = latest >= StarvationThreshold;
         if (isConfirmed)
         {
-            _latest = new Measurement(latest, _cluster.Time.Now());
+            _latest = new WatchStarvationResult(latest, _cluster.Time.Now());
         }
 
         return isConfirmed;
@@ -199,8 +197,6 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
         return maxDelay;
     }
 
-    private sealed record Measurement(TimeSpan Delay, Instant TakenAt);
-
     private static partial class Log
     {
         public static void RangeReadsFailed(ILogger logger, string prefix, string endpoint, string cluster, string error) =>
@@ -208,6 +204,10 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
 
         // "why" is the released name of the error field.
         [LoggerMessage(119, LogLevel.Warning, "range reads failed; watch delay under read load is not measured")]
-        private static partial void RangeReadsFailed(ILogger logger, string prefix, string endpoint, string cluster, string why, string error);
+        private static partial void RangeReadsFailed(
+            ILogger logger, string prefix, string endpoint, string cluster, string why, string error);
     }
 }
+
+/// <summary>The longest watch delay in one measurement under read load.</summary>
+internal sealed record WatchStarvationResult(TimeSpan Delay, Instant TakenAt);

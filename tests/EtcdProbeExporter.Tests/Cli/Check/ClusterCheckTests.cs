@@ -255,7 +255,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
             Probe = new ProbeConfiguration { Timeout = TimeSpan.FromMinutes(5) },
         };
         var context = TestDependencies.CreateClusterContext(cluster, _time, _logger);
-        return new ClusterMonitor(context, _observer.OnEvaluated, _observer.OnProbeEvent);
+        return new ClusterMonitor(context, _observer);
     }
 
     private async Task<(ClusterState State, IReadOnlyList<EndpointAddress> Completed)> CheckAsync(ClusterMonitor monitor)

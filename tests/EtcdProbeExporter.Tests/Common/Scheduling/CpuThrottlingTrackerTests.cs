@@ -4,6 +4,7 @@ using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Probing;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Common.Scheduling;
@@ -46,8 +47,9 @@ public sealed class CpuThrottlingTrackerTests
     {
         var events = new List<ProbeEvent>();
         var throttled = TimeSpan.Zero;
-        var probe = new ScheduledProbe(
-            new OperationState(ProbeOperation.Put, events.Add, new ResultExpiry(TimeSpan.FromHours(1), _time, _pauses), _time, _pauses),
+        var expiry = new ResultExpiry(TimeSpan.FromHours(1), _time, _pauses);
+        var probe = new StubProbe(
+            new OperationState(ProbeOperation.Put, new DelegateObserver(events.Add), expiry, _time, _pauses),
             new TickPace(TimeSpan.FromSeconds(1), 0),
             TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),
             _time,

@@ -24,7 +24,7 @@ public sealed class HashProbeTests : IAsyncLifetime, IDisposable
         (_first, _second) = (await FakeEtcdMember.StartAsync(1), await FakeEtcdMember.StartAsync(2));
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [_first.Address, _second.Address] };
         _cluster = TestDependencies.CreateClusterContext(cluster, _time);
-        _prober = new ClusterProber(_cluster, static (_, _) => { });
+        _prober = new ClusterProber(_cluster, DelegateObserver.None);
     }
 
     [Fact]

@@ -222,7 +222,7 @@ public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable
         var context = TestDependencies.CreateClusterContext(
             cluster, new NoConfirmationDelayClock(_time, () => _beforeConfirmation?.Invoke()));
         _prober?.Dispose();
-        _prober = new ClusterProber(context, static (_, _) => { });
+        _prober = new ClusterProber(context, DelegateObserver.None);
         return new HashProbe(context, _prober, () => 40, _ => { });
     }
 

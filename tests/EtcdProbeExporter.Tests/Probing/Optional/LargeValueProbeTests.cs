@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
@@ -20,14 +19,14 @@ public sealed class LargeValueProbeTests
         using var endpoint =
             TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(configuration, time), member.Address);
         await endpoint.Connection.UseAsync(client => endpoint.Requests.SendReadsAsync(client, CancellationToken.None));
-        var probe = new OptionalProbes(endpoint, getLastPut: () => new ProbeResult()).LargeValues!;
+        var probe = new LargeValueProbe(endpoint);
         member.IsReadBlocked = static _ => true;
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
 
         var readsBefore = member.CountRequests("Range");
         while (member.CountRequests("Range") < readsBefore + 3)
         {
-            var put = probe.TryPutAsync(new Tick(0, time.Now()), deadline.Token).AsTask();
+            var put = probe.TryReplacePutAsync(new Tick(0, time.Now()), deadline.Token).AsTask();
             do
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(10), deadline.Token); // The requests use real sockets.

@@ -16,6 +16,7 @@ public sealed class LeaseKeeperTests : IAsyncLifetime
     private readonly HashSet<long> _leases = [];
     private RecordingServer _peer = null!;
     private LeaseKeeper _keeper = null!;
+    private TimeSpan _timeout;
     private ulong _term = 2;
     private long _granted;
 
@@ -42,7 +43,8 @@ public sealed class LeaseKeeperTests : IAsyncLifetime
         };
         var probe = new ProbeConfiguration { Interval = Second, Timeout = Second };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default with { Probe = probe }, _time);
-        _keeper = new LeaseKeeper(new ClusterIdVerifier(cluster, new ProbeKeyClient(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
+        _timeout = probe.Timeout;
+        _keeper = new LeaseKeeper(new ClusterIdVerifier(cluster, cluster.Keys.Cluster), "e:2379", probe, _time);
     }
 
     public async Task DisposeAsync() => await _peer.DisposeAsync();
@@ -145,5 +147,5 @@ public sealed class LeaseKeeperTests : IAsyncLifetime
         _keeper.NeedsGrant.Should().BeTrue();
     }
 
-    private Task<ProbeResult> KeepAliveAsync() => _keeper.KeepAliveAsync(_peer.Client, default);
+    private Task<ProbeResult> KeepAliveAsync() => _keeper.KeepAliveAsync(_peer.Client, _timeout, default);
 }

@@ -126,6 +126,7 @@ public sealed class NewConnectionProbeTests
         var endpoint = TestMembers.Endpoint("a", null, state: EndpointState.Unreachable);
         var failure = GrpcFailure.FromStatus(StatusCode.Unavailable, "");
         endpoint.IsResponding.Should().BeFalse();
-        (endpoint with { Probes = endpoint.Probes with { NewConnectionError = failure } }).IsResponding.Should().BeTrue();
+        var results = endpoint.Probes.OptionalResults.With(new NewConnectionFailure(failure, default));
+        (endpoint with { Probes = endpoint.Probes with { OptionalResults = results } }).IsResponding.Should().BeTrue();
     }
 }

@@ -31,7 +31,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { Timeout = Timeout } };
         _probe = new WatchProbe(TestDependencies.CreateEndpointContext(
             TestDependencies.CreateClusterContext(configuration, _time),
-            observer: (_, e) => _results.Add(((ProbeEvent.Finished)e).Result)));
+            observer: new DelegateObserver(e => _results.Add(((ProbeEvent.Finished)e).Result))));
         _ = _probe.WatchAsync(_peer.Client, _stop.Token);
     }
 
@@ -47,9 +47,9 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         await Condition.EventuallyAsync(() => _results.Count == 1, "event 42 and all earlier responses have been read");
 
         _time.Advance(Timeout);
-        _probe.Expire(putRevision);
+        _probe.OnClusterPutDeadline(putRevision);
         Expect(putRevision); // The same applies if the put is acknowledged after the watch has opened.
-        _probe.Expire(putRevision);
+        _probe.OnClusterPutDeadline(putRevision);
 
         _results.Select(r => r.Failure).Should().Equal(isExpected ? [null, FailureReason.Timeout, FailureReason.Timeout] : [null]);
     }
@@ -57,15 +57,13 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Stopped_probe_leaves_no_event_in_flight()
     {
-        var results = new OptionalProbeResults();
         Expect(41);
 
         await _probe.CleanUpAsync();
         Expect(42);
         _time.Advance(TimeSpan.FromSeconds(1));
 
-        _probe.AddResults(results);
-        results.Watch!.InFlightDuration.Should().Be(TimeSpan.Zero);
+        GetSnapshot().InFlightDuration.Should().Be(TimeSpan.Zero);
     }
 
     [Fact]
@@ -77,7 +75,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         Expect(42);
         await Condition.EventuallyAsync(() => _results.Count > 0, "the event arrives");
 
-        _probe.Expire(41);
+        _probe.OnClusterPutDeadline(41);
 
         _results.Should().ContainSingle().Which.Succeeded.Should().BeTrue();
     }
@@ -89,7 +87,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         SendResponse(created: true, revision: 0);
 
         _time.Advance(Timeout);
-        _probe.Expire(41);
+        _probe.OnClusterPutDeadline(41);
 
         _results.Should().ContainSingle().Which.Succeeded.Should().BeFalse();
     }
@@ -99,7 +97,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     {
         SendResponse(created: true, revision: 40);
         Expect(41);
-        _probe.Expire(41);
+        _probe.OnClusterPutDeadline(41);
 
         SendResponse(created: false, revision: 41, @event: 41);
         SendResponse(created: false, revision: 42, @event: 42);
@@ -123,12 +121,12 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         }
 
         GetInFlightSeconds().Should().Be(3);
-        _probe.Expire(41);
+        _probe.OnClusterPutDeadline(41);
         GetInFlightSeconds().Should().Be(2);
         SendResponse(created: false, revision: 42, @event: 42);
         await Condition.EventuallyAsync(() => _results.Count == 3, "event 42 arrives");
         GetInFlightSeconds().Should().Be(1);
-        _probe.Expire(43);
+        _probe.OnClusterPutDeadline(43);
         GetInFlightSeconds().Should().Be(0);
     }
 
@@ -136,7 +134,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     public void Result_expires_while_no_cluster_put_is_acknowledged()
     {
         Expect(41);
-        _probe.Expire(41);
+        _probe.OnClusterPutDeadline(41);
         GetSnapshot().Last.Should().NotBeNull();
 
         _time.Advance(TimeSpan.FromMinutes(1));
@@ -153,16 +151,11 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
 
     public void Dispose() => _stop.Dispose();
 
-    private OperationSnapshot GetSnapshot()
-    {
-        var results = new OptionalProbeResults();
-        _probe.AddResults(results);
-        return results.Watch!;
-    }
+    private OperationSnapshot GetSnapshot() => (OperationSnapshot)_probe.GetResult();
 
     private double GetInFlightSeconds() => GetSnapshot().CurrentInFlightDuration.TotalSeconds;
 
-    private void Expect(long revision) => _probe.Expect(revision, _time.Now());
+    private void Expect(long revision) => _probe.OnClusterPut(revision, _time.Now());
 
     private void SendResponse(bool created, long revision, long? @event = null)
     {

@@ -29,13 +29,11 @@ public sealed class WatchStarvationProbeTests
         var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { WatchLoadPrefix = "/registry/" } };
         using var endpoint = TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(configuration, time));
         var probe = new WatchStarvationProbe(endpoint);
-        var results = new OptionalProbeResults();
         probe.TryConfirm(TimeSpan.FromMilliseconds(5));
 
         time.Advance(TimeSpan.FromMinutes(minutes));
-        probe.AddResults(results);
 
-        results.WatchDelayUnderLoad.HasValue.Should().Be(isReported);
+        (probe.GetResult() is WatchStarvationResult).Should().Be(isReported);
     }
 
     [Fact]
