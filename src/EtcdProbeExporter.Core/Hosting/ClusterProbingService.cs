@@ -16,6 +16,7 @@ internal sealed class ClusterProbingService(ClusterConfiguration cluster, Cluste
         var (context, error) = contexts.Create(cluster, cluster.Probe);
         using var instruments = new ClusterInstruments(metrics, cluster);
         using var monitor = new ClusterMonitor(context ?? throw new InvalidOperationException(error), instruments);
+        instruments.Prober = monitor.Prober;
         await monitor.RunAsync(stoppingToken);
     }
 }

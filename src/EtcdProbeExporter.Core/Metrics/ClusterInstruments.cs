@@ -23,6 +23,7 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
     private Action<FeatureSeries>? _pendingFeatureUpdate;
     private List<Action>? _deferredUpdates = []; // Null once this instance is active or disposed.
     private volatile bool _isStateExpired;
+    private volatile ClusterProber? _prober;
 
     /// <param name="isStandby">True to defer all updates and leave the series to their current owner until <see cref="Activate"/>.</param>
     public ClusterInstruments(MetricsCollector metrics, ClusterConfiguration cluster, bool isStandby = false)
@@ -35,6 +36,12 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
             Activate();
         }
     }
+
+    /// <summary>
+    /// The source of what an immutable state cannot tell a scrape: the current age of each in-flight probe, and whether the state has
+    /// expired. If it is null, the state is reported as it was evaluated.
+    /// </summary>
+    public ClusterProber? Prober { get => _prober; set => _prober = value; }
 
     /// <summary>Whether scrapes must omit the gauges of the latest state, regardless of its age. Setting it never blocks.</summary>
     public bool IsStateExpired { get => _isStateExpired; set => _isStateExpired = value; }
@@ -112,7 +119,7 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
             ApplyState(state);
         }
 
-        if (_appliedSnapshot is { } snapshot && (_isStateExpired || snapshot.IsExpired))
+        if (_appliedSnapshot is { } snapshot && (_isStateExpired || _prober?.HasExpired(snapshot) == true))
         {
             ExpireGauges();
         }
@@ -172,7 +179,7 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
     {
         foreach (var endpoint in _endpoints.Values)
         {
-            endpoint.Refresh();
+            endpoint.Refresh(_prober);
         }
     }
 
@@ -227,7 +234,7 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
     private sealed class EndpointInstruments(MetricsCollector metrics, params string[] subjectLabels)
     {
         private readonly SeriesSet<EvaluatedEndpoint> _stateSeries = new(metrics.EndpointStateFamilies, subjectLabels);
-        private readonly SeriesSet<EvaluatedEndpoint> _inFlightSeries = new(metrics.EndpointInFlightFamilies, subjectLabels);
+        private readonly SeriesSet<LiveEndpoint> _inFlightSeries = new(metrics.EndpointInFlightFamilies, subjectLabels);
         private EvaluatedEndpoint? _latest;
 
         public SeriesSet<ProbeEvent> Probes { get; } = new(metrics.EndpointProbeFamilies, subjectLabels);
@@ -238,11 +245,11 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
             _stateSeries.Update(endpoint);
         }
 
-        public void Refresh()
+        public void Refresh(ClusterProber? prober)
         {
             if (_latest is { } latest)
             {
-                _inFlightSeries.Update(latest);
+                _inFlightSeries.Update(new LiveEndpoint(latest.Probes, prober));
             }
         }
 

@@ -191,16 +191,23 @@ internal static class EndpointMetrics
     /// The metrics that are read at scrape time. If they came from the last evaluation, a probe that has completed since then would appear
     /// to be hung.
     /// </summary>
-    public static readonly MetricTable<EvaluatedEndpoint> InFlight = new MetricTable<EvaluatedEndpoint>(Label.Cluster, Label.Endpoint)
+    public static readonly MetricTable<LiveEndpoint> InFlight = new MetricTable<LiveEndpoint>(Label.Cluster, Label.Endpoint)
         .Gauge(
             "etcd_probe_in_flight_seconds",
             "Age of the oldest running probe of the endpoint at scrape time, or 0 if no probe is running.",
             [Label.Operation],
-            e => e.Probes.AllOperations.Select(o => new Sample(o.CurrentInFlightDuration.TotalSeconds, o.Operation.Label())));
+            e => e.Probes.AllOperations.Select(o => new Sample(e.GetInFlightDuration(o).TotalSeconds, o.Operation.Label())));
 }
 
 /// <summary>Pairs the health of an endpoint with the cluster state that it belongs to.</summary>
 internal readonly record struct EvaluatedEndpoint(ClusterState Cluster, EndpointHealth Endpoint)
 {
     public EndpointSnapshot Probes => Endpoint.Probes;
+}
+
+/// <summary>Pairs the latest snapshot of an endpoint with the prober that knows what is in flight now.</summary>
+internal readonly record struct LiveEndpoint(EndpointSnapshot Probes, ClusterProber? Prober)
+{
+    public TimeSpan GetInFlightDuration(OperationSnapshot operation) =>
+        Prober?.FindOperation(Probes.Address, operation.Operation)?.GetInFlightDuration() ?? operation.InFlightDuration;
 }

@@ -67,7 +67,7 @@ internal sealed class MetricsCollector
 
     public MetricFamilySet<EvaluatedEndpoint> EndpointStateFamilies { get; }
 
-    public MetricFamilySet<EvaluatedEndpoint> EndpointInFlightFamilies { get; }
+    public MetricFamilySet<LiveEndpoint> EndpointInFlightFamilies { get; }
 
     public MetricFamilySet<ProbeEvent> ClusterProbeFamilies { get; }
 

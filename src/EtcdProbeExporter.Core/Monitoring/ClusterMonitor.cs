@@ -111,6 +111,8 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
 
     public ClusterState Latest => _latest;
 
+    public ClusterProber Prober => _prober;
+
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
         _observer?.OnProbeEvent(endpoint, probeEvent);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
@@ -35,6 +36,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly LoopGroup _loops;
     private readonly ResultExpiry _snapshotExpiry;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
+    private readonly ConcurrentDictionary<string, EndpointContext> _endpointsByLabel = new(StringComparer.Ordinal);
     private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
     private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
     private Instant? _checkEndedAt; // When the probes of a one-off check last completed, on the unpaused clock.
@@ -126,6 +128,7 @@ internal sealed class ClusterProber : IDisposable
         if (_endpoints.Find(e => e.Endpoint.Address == address) is { } prober)
         {
             _endpoints = [.. _endpoints.Where(e => e != prober)];
+            _endpointsByLabel.TryRemove(address.Label, out _);
             _endpointLoops.Remove(prober, out var loop);
             await loop!.StopAsync();
             _cluster.Identity.Remove(address.Label);
@@ -148,13 +151,21 @@ internal sealed class ClusterProber : IDisposable
             Name = _cluster.Name,
             TakenAtUtc = _time.GetUtcNow(),
             TakenAt = _time.Now(),
-            Expiry = _snapshotExpiry,
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
             IsWritable = IsWritable([.. puts], since, [.. GetWriteSkipReasons(tick: 1)]),
         };
     }
+
+    /// <summary>Returns whether a snapshot is too old to report, which means that evaluations have stopped.</summary>
+    public bool HasExpired(ClusterSnapshot snapshot) => _snapshotExpiry.HasExpired(snapshot.TakenAt);
+
+    /// <summary>Returns the live state of an operation, or null if it is not probed. This method never blocks.</summary>
+    /// <param name="endpoint">The endpoint, or null for the cluster probe.</param>
+    public OperationState? FindOperation(EndpointAddress? endpoint, ProbeOperation operation) => endpoint is null
+        ? FailoverProbes.FirstOrDefault(probe => probe.Operation == operation)?.State
+        : _endpointsByLabel.GetValueOrDefault(endpoint.Label)?.FindOperation(operation);
 
     /// <summary>
     /// Requests the status of all members concurrently, outside the schedule. See <see cref="EndpointProber.RefreshStatusAsync"/>.
@@ -246,6 +257,7 @@ internal sealed class ClusterProber : IDisposable
         var prober = new EndpointProber(endpoint, source, _optionalProbes);
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
+        _endpointsByLabel[address.Label] = endpoint;
         _endpoints = [.. _endpoints, prober];
     }
 

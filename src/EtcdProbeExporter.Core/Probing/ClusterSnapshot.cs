@@ -13,15 +13,6 @@ internal sealed record ClusterSnapshot
     /// <summary><see cref="TakenAtUtc"/> on the monotonic clock, or zero if it was not recorded.</summary>
     public Instant TakenAt { get; init; }
 
-    /// <summary>The source of <see cref="IsExpired"/>, or null if the snapshot was not taken from a running prober.</summary>
-    public ResultExpiry? Expiry { private get; init; }
-
-    /// <summary>
-    /// Whether the snapshot is too old to report, which means that evaluations have stopped. This reads the clock, so it is meant for the
-    /// readers of an evaluated state and not for the evaluation.
-    /// </summary>
-    public bool IsExpired => Expiry?.HasExpired(TakenAt) == true;
-
     public required IReadOnlyList<EndpointSnapshot> Endpoints { get; init; }
 
     /// <summary>The operations of the cluster probe, which fails over between endpoints.</summary>

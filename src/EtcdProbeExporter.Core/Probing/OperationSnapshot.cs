@@ -8,7 +8,10 @@ namespace EtcdProbeExporter.Probing;
 /// The latest result, or null if no attempt has completed, the operation is held back or the result has expired.
 /// </param>
 /// <param name="LastSuccessAtUtc">The wall-clock time of the latest success, or null if there is none.</param>
-/// <param name="InFlightDuration">The age of the in-flight attempt, or zero if there is none.</param>
+/// <param name="InFlightDuration">
+/// The age of the in-flight attempt when the snapshot was taken, or zero if there was none. For its current age, see
+/// <see cref="OperationState.GetInFlightDuration"/>.
+/// </param>
 internal sealed record OperationSnapshot(
     ProbeOperation Operation, ProbeResult? Last, DateTimeOffset? LastSuccessAtUtc, TimeSpan InFlightDuration)
 {
@@ -30,23 +33,8 @@ internal sealed record OperationSnapshot(
     /// <summary>Whether the operation has neither completed nor been deliberately skipped for so long that its result expired.</summary>
     public bool IsOverdue { get; init; }
 
-    /// <summary>
-    /// The current age of the in-flight attempt, rather than its age at snapshot time. Scrapes must use this live value, because an attempt
-    /// that completed after the latest evaluation would otherwise appear to be hung.
-    /// </summary>
-    public TimeSpan CurrentInFlightDuration => LiveState?.GetInFlightDuration() ?? InFlightDuration;
-
-    /// <summary>
-    /// The source of <see cref="CurrentInFlightDuration"/> and <see cref="RecentResults"/>, or null if the snapshot was not taken from a
-    /// running prober.
-    /// </summary>
-    public OperationState? LiveState { private get; init; }
-
-    /// <summary>
-    /// The current recent results, oldest first, up to <see cref="OperationState.MaxRecentResults"/>. They are copied on access instead of
-    /// at snapshot time, because most snapshots are never displayed.
-    /// </summary>
-    public IReadOnlyList<ProbeResult> RecentResults { get => LiveState?.GetRecentResults() ?? field; init; } = [];
+    /// <summary>The recent results, oldest first, up to <see cref="OperationState.MaxRecentResults"/>.</summary>
+    public ResultHistory RecentResults { get; init; }
 
     /// <summary>
     /// The recent ticks, oldest first, up to <see cref="OperationState.MaxRecentTicks"/>. This includes ticks that were skipped because an

@@ -25,7 +25,7 @@ internal sealed class OperationState(
     private const long NotInFlight = -1;
 
     private readonly Lock _lock = new();
-    private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
+    private readonly ResultHistory.Builder _recent = new(MaxRecentResults);
     private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
     private SlowPutHistory _slowPuts;
     private long _inFlightSinceTicks = NotInFlight;
@@ -65,8 +65,10 @@ internal sealed class OperationState(
             lock (_lock)
             {
                 TimeSpan? min = null;
-                foreach (var result in _recent)
+                var recent = _recent.Current;
+                for (var i = 0; i < recent.Count; i++) // Avoids allocating an enumerator for each put.
                 {
+                    var result = recent[i];
                     if (result.Succeeded && (min is null || result.Duration < min.Value))
                     {
                         min = result.Duration;
@@ -178,12 +180,12 @@ internal sealed class OperationState(
     /// </summary>
     public TimeSpan GetInFlightDuration() => InFlightSince is { } since ? (time.Now() - since).AtLeast(TimeSpan.Zero) : TimeSpan.Zero;
 
-    /// <summary>Returns a copy of the recent results, oldest first.</summary>
-    public ProbeResult[] GetRecentResults()
+    /// <summary>Returns the recent results, oldest first.</summary>
+    public ResultHistory GetRecentResults()
     {
         lock (_lock)
         {
-            return _recent.ToArray();
+            return _recent.Current;
         }
     }
 
@@ -194,11 +196,11 @@ internal sealed class OperationState(
             DropExpired();
             return new OperationSnapshot(operation, _last, _lastSuccessAtUtc, GetInFlightDuration())
             {
-                LiveState = this,
                 IsFirstTickComplete = _isFirstTickComplete,
                 IsOverdue = _isOverdue,
                 LastSuccessAt = _lastSuccessAt,
                 TimeoutsSinceSuccess = _timeoutsSinceSuccess,
+                RecentResults = _recent.Current,
                 RecentTicks = _recentTicks,
                 SlowPuts = _slowPuts,
             };
@@ -219,7 +221,7 @@ internal sealed class OperationState(
             Confirm();
 
             // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.
-            _recent.EnqueueBounded(result with { Response = null }, MaxRecentResults);
+            _recent.Add(result with { Response = null });
             if (result.Failure != FailureReason.Internal)
             {
                 AddTick(new TickRecord(GetOutcome(result.Failure), result.SentAt)); // An exporter bug is not evidence about etcd.

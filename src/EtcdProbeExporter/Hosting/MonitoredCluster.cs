@@ -51,6 +51,7 @@ internal sealed class MonitoredCluster : IClusterObserver, IDisposable
         try
         {
             Monitor = new ClusterMonitor(context, this);
+            _instruments.Prober = Monitor.Prober;
             if (predecessor is not null)
             {
                 Monitor.ContinueFrom(predecessor.Monitor);
@@ -76,7 +77,10 @@ internal sealed class MonitoredCluster : IClusterObserver, IDisposable
     /// The latest report. After an internal error, or if evaluations have stopped, it reports an error instead of earlier results.
     /// </summary>
     public ClusterReport Latest => Liveness.HasEvaluationStopped ? CreateEvaluationErrorReport()
-        : _predecessor?.Latest ?? (_latest!.State.Probes.IsExpired ? CreateEvaluationErrorReport() : _latest);
+        : _predecessor?.Latest ?? (Monitor.Prober.HasExpired(_latest!.State.Probes) ? CreateEvaluationErrorReport() : _latest);
+
+    /// <summary>The prober whose results <see cref="Latest"/> reports.</summary>
+    public ClusterProber ActiveProber => _predecessor?.ActiveProber ?? Monitor.Prober;
 
     /// <inheritdoc cref="ClusterLiveness.Update"/>
     public bool UpdateLiveness(TimeSpan elapsed, bool toleratesExceptions)

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Hosting;
@@ -35,6 +36,8 @@ internal sealed class ProbingService(
         .FirstOrDefault(error => error is not null);
 
     public IReadOnlyList<ClusterReport> GetClusterReports() => [.. manager.Clusters.Select(cluster => cluster.Latest)];
+
+    public ClusterProber? FindProber(string cluster) => manager.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.ActiveProber;
 
     public ClusterContext? FindClusterContext(string cluster) => manager.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.Context;
 

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
@@ -13,7 +14,8 @@ namespace EtcdProbeExporter.Web;
 internal sealed record HealthCheckResult(bool IsUsable, string Message)
 {
     /// <param name="maxLatency">The caller's latency limit for the cluster probe, or null if there is none.</param>
-    public static HealthCheckResult ForCluster(ClusterState state, TimeSpan? maxLatency)
+    /// <param name="prober">The source of the requests since the evaluation, or null to use only the evaluated state.</param>
+    public static HealthCheckResult ForCluster(ClusterState state, TimeSpan? maxLatency, ClusterProber? prober = null)
     {
         var result = state.Probes.IsWritable switch
         {
@@ -23,7 +25,7 @@ internal sealed record HealthCheckResult(bool IsUsable, string Message)
                 new HealthCheckResult(true, "readable; writes are not probed"),
             null => new HealthCheckResult(false, "unknown: no recent successful probe"),
         };
-        return result.WithLatencyLimit(state.Probes.Operations, maxLatency);
+        return result.WithLatencyLimit(state.Probes.Operations, maxLatency, prober, endpoint: null);
     }
 
     /// <summary>
@@ -31,12 +33,14 @@ internal sealed record HealthCheckResult(bool IsUsable, string Message)
     /// check, because load balancers apply their own failure threshold.
     /// </summary>
     /// <param name="maxLatency">The caller's latency limit, or null if there is none.</param>
-    public static HealthCheckResult ForEndpoint(EndpointHealth endpoint, TimeSpan? maxLatency)
+    /// <param name="prober">The source of the requests since the evaluation, or null to use only the evaluated state.</param>
+    public static HealthCheckResult ForEndpoint(EndpointHealth endpoint, TimeSpan? maxLatency, ClusterProber? prober = null)
     {
         var state = endpoint.State.Label();
         if (endpoint.Traits.IsUsable && !endpoint.Probes.Operations.Any(HasFailed))
         {
-            return new HealthCheckResult(true, state).WithLatencyLimit(endpoint.Probes.Operations, maxLatency);
+            return new HealthCheckResult(true, state)
+                .WithLatencyLimit(endpoint.Probes.Operations, maxLatency, prober, endpoint.Probes.Address);
         }
 
         var failures = StallMessages.FormatLabeledFailures(endpoint.Probes);
@@ -50,9 +54,11 @@ internal sealed record HealthCheckResult(bool IsUsable, string Message)
     private static bool IsClientRequest(OperationSnapshot operation) =>
         operation.Operation is ProbeOperation.Put or ProbeOperation.Get or ProbeOperation.GetLocal;
 
-    private HealthCheckResult WithLatencyLimit(IReadOnlyList<OperationSnapshot> operations, TimeSpan? maxLatency) =>
+    private HealthCheckResult WithLatencyLimit(
+        IReadOnlyList<OperationSnapshot> operations, TimeSpan? maxLatency, ClusterProber? prober, EndpointAddress? endpoint) =>
         IsUsable && maxLatency is { } limit
-        && operations.Where(IsClientRequest).Select(o => DescribeSlowRequest(o, limit)).OfType<string>().ToList() is { Count: > 0 } slow
+        && operations.Where(IsClientRequest).Select(o => DescribeSlowRequest(o, prober?.FindOperation(endpoint, o.Operation), limit))
+            .OfType<string>().ToList() is { Count: > 0 } slow
             ? new HealthCheckResult(false, $"slower than max_latency ({DisplayFormat.FormatLatency(limit)}): {string.Join("; ", slow)}")
             : this;
 
@@ -60,10 +66,12 @@ internal sealed record HealthCheckResult(bool IsUsable, string Message)
     /// Describes the in-flight or latest request if it exceeds the limit. Both are read live, and in this order, so that a slow request
     /// also counts between its completion and the next evaluation.
     /// </summary>
-    private static string? DescribeSlowRequest(OperationSnapshot operation, TimeSpan limit)
+    private static string? DescribeSlowRequest(OperationSnapshot operation, OperationState? live, TimeSpan limit)
     {
-        var (name, inFlight) = (DisplayFormat.FormatOperation(operation.Operation), operation.CurrentInFlightDuration);
-        var latest = operation is { Last: not null, RecentResults: [.., var newest] } ? newest : operation.Last;
+        var name = DisplayFormat.FormatOperation(operation.Operation);
+        var inFlight = live?.GetInFlightDuration() ?? operation.InFlightDuration;
+        var recent = live?.GetRecentResults() ?? operation.RecentResults;
+        var latest = operation.Last is not null && recent is [.., var newest] ? newest : operation.Last;
         return inFlight > limit ? $"{name} in flight for {DisplayFormat.FormatLatency(inFlight)}"
             : latest is { Duration: var duration } && duration > limit ? $"{name} took {DisplayFormat.FormatLatency(duration)}"
             : null;

@@ -50,8 +50,9 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
         }
 
         var match = clusters[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
-        var health = endpoint is null ? HealthCheckResult.ForCluster(clusters[0], maxLatency) : match is not null
-            ? HealthCheckResult.ForEndpoint(match, maxLatency) : null;
+        var prober = exporter.FindProber(clusters[0].Name);
+        var health = endpoint is null ? HealthCheckResult.ForCluster(clusters[0], maxLatency, prober) : match is not null
+            ? HealthCheckResult.ForEndpoint(match, maxLatency, prober) : null;
         return health is null
             ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "endpoint not found\n")
             : HttpResponseExtensions.SendAsync(

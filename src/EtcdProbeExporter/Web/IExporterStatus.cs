@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Web;
 
@@ -27,6 +28,9 @@ internal interface IExporterStatus
 
     /// <summary>Returns the connection context of a cluster, or null if no cluster with that name is currently configured.</summary>
     ClusterContext? FindClusterContext(string cluster);
+
+    /// <summary>Returns the running prober of a cluster, or null if no cluster with that name is currently configured.</summary>
+    ClusterProber? FindProber(string cluster);
 
     /// <summary>Reloads the configuration. Returns all errors that prevented the reload, or an empty list on success.</summary>
     Task<IReadOnlyList<string>> ReloadAsync();

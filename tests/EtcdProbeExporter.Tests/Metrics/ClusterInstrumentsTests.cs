@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
@@ -8,6 +7,7 @@ using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Probing;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Metrics;
@@ -225,11 +225,12 @@ public sealed class ClusterInstrumentsTests : IDisposable
     public async Task Gauges_are_absent_while_evaluations_have_stopped()
     {
         var time = new ManualTimeProvider();
-        var expiry = new ResultExpiry(TimeSpan.FromSeconds(15), time, new PauseDetector(time));
+        using var prober = CreateProber(time);
         var feature = new MetricTable<int>(Label.Cluster).After("etcd_probe_cluster_writable")
             .Gauge("etcd_probe_test_feature", "A feature's gauge.", value => value);
         var metrics = TestDependencies.CreateMetrics(feature.Definitions);
         using var instruments = new ClusterInstruments(metrics, new ClusterConfiguration { Name = "prod", Endpoints = Endpoints });
+        instruments.Prober = prober;
         instruments.OnProbeEvent(Endpoints[0], new ProbeEvent.ProbingStarted([], Endpoints[0]));
         Evaluate();
         var before = await ScrapeAsync();
@@ -247,7 +248,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
         {
             var state = TestClusters.HungLeader();
             instruments.Update(
-                state with { Probes = state.Probes with { TakenAt = time.Now(), Expiry = expiry } }, f => f.UpdateCluster(feature, 1));
+                state with { Probes = state.Probes with { TakenAt = time.Now() } }, f => f.UpdateCluster(feature, 1));
         }
 
         async Task<List<string>> ScrapeAsync()
@@ -262,6 +263,27 @@ public sealed class ClusterInstrumentsTests : IDisposable
     [Fact]
     public void Duration_histograms_have_the_documented_bounds() =>
         EndpointMetrics.DurationBounds.Should().Contain([0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]);
+
+    [Fact]
+    public async Task In_flight_age_is_read_from_the_prober_at_scrape_time()
+    {
+        const string Series = $"etcd_probe_in_flight_seconds{{{Labels},operation=put}}";
+        var time = new ManualTimeProvider();
+        using var prober = CreateProber(time);
+        _instruments.Prober = prober;
+        _instruments.Update(TestClusters.HungLeader());
+        (await GetSeriesAsync()).Should().Contain(Series, 0, "the put that the state saw in flight has completed");
+
+        prober.FindOperation(Endpoints[0], ProbeOperation.Put)!.Begin(time.Now());
+        time.Advance(TimeSpan.FromSeconds(2));
+
+        (await GetSeriesAsync()).Should().Contain(Series, 2);
+    }
+
+    /// <summary>Creates a prober that is not started, so it opens no connection.</summary>
+    private static ClusterProber CreateProber(TimeProvider time) => new(
+        TestDependencies.CreateClusterContext(new ClusterConfiguration { Name = "prod", Endpoints = Endpoints }, time),
+        DelegateObserver.None);
 
     private static ProbeResult CreateResult(ProbeOperation operation, FailureReason? failure) => new()
     {

@@ -60,7 +60,7 @@ public sealed class ResultExpiryTests
         _time.Advance(TimeSpan.FromMinutes(1));
 
         var snapshot = prober.GetSnapshot();
-        (earlier.IsExpired, snapshot.IsExpired).Should().Be((true, false));
+        (prober.HasExpired(earlier), prober.HasExpired(snapshot)).Should().Be((true, false));
         snapshot.Endpoints[0].Sample.Should().NotBeNull();
         snapshot.Endpoints[0].FindOperation(ProbeOperation.Put)!.Last.Should().NotBeNull();
         snapshot.GetLastResult(ProbeOperation.Put).Should().NotBeNull();

@@ -120,7 +120,7 @@ public sealed class StatusPageTests
         ];
         var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = [.. recent] })],
         }])));
 
         page.Should()
@@ -153,7 +153,7 @@ public sealed class StatusPageTests
         page.Should().Contain("href=\"?cluster=c7\"");
 
         EndpointSnapshot WithRecentProbes(EndpointSnapshot endpoint) =>
-            endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })] };
+            endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = [.. recent] })] };
 
         static ClusterReport WithName(ClusterState baseState, string name, HistoryRecorder? recorder)
         {
@@ -239,7 +239,7 @@ public sealed class StatusPageTests
 
         var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = [.. recent] })],
         }])));
 
         page.Should().Contain("</svg><small>put, 03:00:00 to 03:04:55</small>");
@@ -265,7 +265,7 @@ public sealed class StatusPageTests
 
         var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = [.. recent] })],
         }])));
 
         page.Should().Contain($"<td data-of=\"First (UTC)\">{expectedFirst}</td>");

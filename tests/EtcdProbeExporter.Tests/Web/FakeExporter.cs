@@ -2,6 +2,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Web;
@@ -35,6 +36,8 @@ internal sealed class FakeExporter : IExporterStatus
     public bool IsReady => true;
 
     public string? LivenessError => null;
+
+    public ClusterProber? FindProber(string cluster) => null;
 
     public IReadOnlyList<ClusterReport> GetClusterReports() =>
         ExceptionToThrow is null ? [TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;

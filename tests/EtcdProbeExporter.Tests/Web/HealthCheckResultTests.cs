@@ -1,7 +1,11 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Probing;
 using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Web;
 
@@ -46,6 +50,23 @@ public sealed class HealthCheckResultTests
         var probes = Healthy with { Operations = [Healthy.Operations[0] with { RecentResults = [slow] }] };
 
         Check(probes, Limit).Should().Be(new HealthCheckResult(false, "slower than max_latency (500 ms): put took 1.20 s"));
+    }
+
+    [Fact]
+    public void Request_that_started_after_the_evaluation_is_read_from_the_prober()
+    {
+        var time = new ManualTimeProvider();
+        var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default with { Endpoints = [Healthy.Address] }, time);
+        using var prober = new ClusterProber(cluster, DelegateObserver.None);
+        var (put, startedAt) = (prober.FindOperation(Healthy.Address, ProbeOperation.Put)!, time.Now());
+        var endpoint = new EndpointHealth(Healthy, EndpointState.Healthy);
+
+        put.Begin(startedAt);
+        time.Advance(TimeSpan.FromSeconds(2));
+        HealthCheckResult.ForEndpoint(endpoint, Limit, prober).Message.Should().EndWith("put in flight for 2.00 s");
+
+        put.End(new ProbeResult(), startedAt, time.Now());
+        HealthCheckResult.ForEndpoint(endpoint, Limit, prober).Message.Should().EndWith("put took 2.00 s");
     }
 
     private static HealthCheckResult Check(EndpointSnapshot probes, TimeSpan? limit) =>

@@ -90,7 +90,7 @@ internal sealed class SimulatedCluster
             return operation with
             {
                 Last = result,
-                RecentResults = results,
+                RecentResults = [.. results],
                 RecentTicks = [.. ticks],
                 SlowPuts = results.Aggregate(default(SlowPutHistory), (puts, put) => puts.Add(put)),
             };

@@ -153,7 +153,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
 
     private OperationSnapshot GetSnapshot() => (OperationSnapshot)_probe.GetResult();
 
-    private double GetInFlightSeconds() => GetSnapshot().CurrentInFlightDuration.TotalSeconds;
+    private double GetInFlightSeconds() => GetSnapshot().InFlightDuration.TotalSeconds;
 
     private void Expect(long revision) => _probe.OnClusterPut(revision, _time.Now());
 
