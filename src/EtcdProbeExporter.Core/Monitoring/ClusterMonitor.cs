@@ -19,7 +19,7 @@ namespace EtcdProbeExporter.Monitoring;
 /// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
 /// after every evaluation until the anomaly is gone.
 /// </remarks>
-internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
+internal sealed class ClusterMonitor : IProbeObserver, IDisposable
 {
     /// <summary>
     /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
@@ -27,35 +27,28 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
     /// </summary>
     private const int EvaluationPhaseCount = 40;
 
-    private static readonly TimeSpan RecheckDelay = TimeSpan.FromMilliseconds(250);
+    public static readonly TimeSpan RecheckDelay = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RecheckTimeout = TimeSpan.FromMilliseconds(500);
 
-    private readonly ClusterContext _cluster;
     private readonly IClusterObserver? _observer;
     private readonly TimeProvider _time;
     private readonly EvaluationTiming _timing;
-    private readonly ClusterProber _prober;
     private readonly ClusterEvaluator _evaluator;
     private readonly StateChangeLogger _stateLogger;
     private readonly ProbeOutcomeLogger _outcomeLogger;
-    private readonly MemberMetricsSampler _sampler;
-    private readonly PeerPortProbe _peerPortProbe;
-    private readonly HashProbe _hashProbe;
-    private readonly BackupProbe _backupProbe;
     private readonly LoopGroup _loops;
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
     private readonly SteadyStateGate _steadyStateGate;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
-    private bool _isSingleCheck;
 
     /// <param name="observer">Receives all probe events and states. The constructor already publishes the first state.</param>
     /// <param name="optionalProbes">The optional probes of each endpoint. The default is <see cref="OptionalProbeCatalog.All"/>.</param>
     public ClusterMonitor(
         ClusterContext cluster, IClusterObserver? observer = null, IReadOnlyList<OptionalProbeRegistration>? optionalProbes = null)
     {
-        _cluster = cluster;
+        Cluster = cluster;
         _observer = observer;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
@@ -64,11 +57,11 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
         _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod, _timing.Raft);
         _stateLogger = new StateChangeLogger(cluster.Name, cluster.LoggerFactory);
         _outcomeLogger = new ProbeOutcomeLogger(cluster.Name, cluster.LoggerFactory);
-        _prober = new ClusterProber(cluster, this, optionalProbes);
-        _sampler = new MemberMetricsSampler(cluster);
-        _peerPortProbe = new PeerPortProbe(cluster);
-        _hashProbe = new HashProbe(cluster, _prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
-        _backupProbe = new BackupProbe(cluster, FileGlob.Find);
+        Prober = new ClusterProber(cluster, this, optionalProbes);
+        Sampler = new MemberMetricsSampler(cluster);
+        PeerPortProbe = new PeerPortProbe(cluster);
+        HashProbe = new HashProbe(cluster, Prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
+        BackupProbe = new BackupProbe(cluster, FileGlob.Find);
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
         _latest = Evaluate(); // A state must be available before the first probe completes.
@@ -82,25 +75,25 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
     {
         // A broken predecessor must not fail the reload, which applies to all clusters.
         IReadOnlyList<EndpointAddress> retained = [];
-        _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
-            .Run(() => retained = _discovery?.SelectRetained(previous._prober.GetSnapshot().Endpoints) ?? []);
+        Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
+            .Run(() => retained = _discovery?.SelectRetained(previous.Prober.GetSnapshot().Endpoints) ?? []);
         foreach (var address in retained)
         {
-            _prober.AddDiscovered(address);
+            Prober.AddDiscovered(address);
         }
 
-        _hashProbe.ContinueFrom(previous._hashProbe);
+        HashProbe.ContinueFrom(previous.HashProbe);
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
-        var phase = Math.Floor(TickSchedule.ComputePhase($"{_cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
-        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), _prober.RunAsync);
-        ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "evaluation"),
-            new(_timing.Interval, phase), RunEvaluationAsync, _time, _cluster.Pauses);
-        _backupProbe.AddLoops(_loops);
-        _hashProbe.AddLoops(_loops, phase);
+        var phase = Math.Floor(TickSchedule.ComputePhase($"{Cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
+        _loops.Add(Cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), Prober.RunAsync);
+        ProbeScheduler.AddPeriodicTask(_loops, Cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "evaluation"),
+            new(_timing.Interval, phase), RunEvaluationAsync, _time, Cluster.Pauses);
+        BackupProbe.AddLoops(_loops);
+        HashProbe.AddLoops(_loops, phase);
         return _loops.RunAsync(cancellationToken);
     }
 
@@ -111,7 +104,23 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
 
     public ClusterState Latest => _latest;
 
-    public ClusterProber Prober => _prober;
+    public ClusterContext Cluster { get; }
+
+    public ClusterProber Prober { get; }
+
+    public MemberMetricsSampler Sampler { get; }
+
+    public PeerPortProbe PeerPortProbe { get; }
+
+    public HashProbe HashProbe { get; }
+
+    public BackupProbe BackupProbe { get; }
+
+    /// <inheritdoc cref="ClusterEvaluator.NeedsStatusRefresh"/>
+    public bool NeedsStatusRefresh => _evaluator.NeedsStatusRefresh;
+
+    /// <summary>Whether the caller runs the probes and evaluations itself, once, instead of calling <see cref="RunAsync"/>.</summary>
+    public bool IsSingleCheck { get; set; }
 
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
@@ -120,7 +129,7 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
         _outcomeLogger.Write(endpoint, probeEvent);
     }
 
-    public void Dispose() => _prober.Dispose();
+    public void Dispose() => Prober.Dispose();
 
     /// <summary>Runs one scheduled evaluation and starts any follow-up requests that it needs. Calls must not overlap.</summary>
     internal async Task RunEvaluationAsync(CancellationToken cancellationToken)
@@ -132,23 +141,23 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
         }
 
         var state = Evaluate(canSkip: !isOverdue && !_evaluator.NeedsStatusRefresh && !_evaluator.HasPendingViolations);
-        var due = _sampler.GetDueSamples(state);
+        var due = Sampler.GetDueSamples(state);
         foreach (var (endpoint, _) in due)
         {
-            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _sampler.SampleAsync(endpoint, token));
+            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => Sampler.SampleAsync(endpoint, token));
         }
 
-        foreach (var probes in _peerPortProbe.GetDueEndpoints(state).Select(e => e.Probes))
+        foreach (var probes in PeerPortProbe.GetDueEndpoints(state).Select(e => e.Probes))
         {
-            _loops.AddOnce(CreateSamplingBoundary(probes), token => _peerPortProbe.ProbeAsync(probes, state.View, token));
+            _loops.AddOnce(CreateSamplingBoundary(probes), token => PeerPortProbe.ProbeAsync(probes, state.View, token));
         }
 
-        if (_hashProbe.TryReserveComparison(state))
+        if (HashProbe.TryReserveComparison(state))
         {
-            _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"), _hashProbe.RefreshAsync);
+            _loops.AddOnce(Cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"), HashProbe.RefreshAsync);
         }
 
-        await _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
+        await Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
 
         // The member metrics should have arrived by the time of the recheck.
         if (_evaluator.NeedsStatusRefresh || due.Any(sample => sample.IsForStall))
@@ -157,27 +166,28 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
         }
     }
 
-    private async Task RecheckAsync(CancellationToken cancellationToken)
+    /// <summary>Refreshes the status of all members after a short delay, and evaluates again.</summary>
+    public async Task RecheckAsync(CancellationToken cancellationToken)
     {
         await Task.Delay(RecheckDelay, _time, cancellationToken);
-        await _prober.RefreshStatusAsync(RecheckTimeout, cancellationToken);
+        await Prober.RefreshStatusAsync(RecheckTimeout, cancellationToken);
         if (!_pauseGate.ShouldSkipEvaluation())
         {
             Evaluate();
         }
     }
 
-    private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
-        _cluster.CreateErrorBoundary(ExporterComponent.MemberMetrics, $"member metrics fetch, endpoint {endpoint.Address.Label}");
+    public ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
+        Cluster.CreateErrorBoundary(ExporterComponent.MemberMetrics, $"member metrics fetch, endpoint {endpoint.Address.Label}");
 
     /// <summary>Evaluates the latest probe results, publishes the state and then logs what changed.</summary>
     /// <param name="canSkip">Whether the previous state may be returned instead. See <see cref="SteadyStateGate"/>.</param>
-    private ClusterState Evaluate(bool canSkip = false)
+    public ClusterState Evaluate(bool canSkip = false)
     {
         ClusterState state;
         try
         {
-            var snapshot = _prober.GetSnapshot();
+            var snapshot = Prober.GetSnapshot();
             if (canSkip && _steadyStateGate.ShouldSkipEvaluation(_latest, snapshot))
             {
                 return _latest;
@@ -193,30 +203,30 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
         }
 
         // An exception in the observer or the logger must not stop the evaluations.
-        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _observer?.OnEvaluated(state));
+        Cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _observer?.OnEvaluated(state));
         _latest = state;
         _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
-        _cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "state logging").Run(() => _stateLogger.Write(state));
+        Cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "state logging").Run(() => _stateLogger.Write(state));
         return state;
     }
 
     private ClusterState CreateState(ClusterSnapshot probes)
     {
         var now = _time.Now();
-        var snapshot = probes with { Endpoints = [.. probes.Endpoints.Select(e => _peerPortProbe.Attach(_sampler.Attach(e, now)))] };
-        var state = _sampler.Attach(_evaluator.Evaluate(snapshot, now), now) with
+        var snapshot = probes with { Endpoints = [.. probes.Endpoints.Select(e => PeerPortProbe.Attach(Sampler.Attach(e, now)))] };
+        var state = Sampler.Attach(_evaluator.Evaluate(snapshot, now), now) with
         {
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
-            CredentialErrors = _cluster.Credentials.Errors,
-            ThrottledRatio = _cluster.Pauses.Throttling.GetThrottledFraction(),
-            Backups = _backupProbe.States,
-            IsSingleCheck = _isSingleCheck,
+            CredentialErrors = Cluster.Credentials.Errors,
+            ThrottledRatio = Cluster.Pauses.Throttling.GetThrottledFraction(),
+            Backups = BackupProbe.States,
+            IsSingleCheck = IsSingleCheck,
         };
-        return state with { HashComparison = _hashProbe.Update(state) };
+        return state with { HashComparison = HashProbe.Update(state) };
     }
 
     /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>
-    private async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(ClusterState state)
+    public async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(ClusterState state)
     {
         if (_discovery?.Update(state.View, state.Probes.Endpoints) is not { } changes)
         {
@@ -226,12 +236,12 @@ internal sealed partial class ClusterMonitor : IProbeObserver, IDisposable
         _stateLogger.Write(changes);
         foreach (var address in changes.Removed)
         {
-            await _prober.RemoveAsync(address);
+            await Prober.RemoveAsync(address);
         }
 
         foreach (var address in changes.Added)
         {
-            _prober.AddDiscovered(address);
+            Prober.AddDiscovered(address);
         }
 
         return changes.Added;

@@ -22,12 +22,9 @@ internal sealed class ClusterProber : IDisposable
     /// </summary>
     private static readonly TimeSpan CredentialsRefreshInterval = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
-
     /// <summary>How long a snapshot is current. Evaluations take a new one at least every three seconds.</summary>
     private static readonly TimeSpan SnapshotLifetime = TimeSpan.FromSeconds(15);
 
-    private readonly ClusterContext _cluster;
     private readonly TimeProvider _time;
     private readonly IProbeObserver _observer;
     private readonly IReadOnlyList<OptionalProbeRegistration> _optionalProbes;
@@ -39,12 +36,11 @@ internal sealed class ClusterProber : IDisposable
     private readonly ConcurrentDictionary<string, EndpointContext> _endpointsByLabel = new(StringComparer.Ordinal);
     private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
     private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
-    private Instant? _checkEndedAt; // When the probes of a one-off check last completed, on the unpaused clock.
 
     /// <param name="optionalProbes">The optional probes of each endpoint. The default is <see cref="OptionalProbeCatalog.All"/>.</param>
     public ClusterProber(ClusterContext cluster, IProbeObserver observer, IReadOnlyList<OptionalProbeRegistration>? optionalProbes = null)
     {
-        _cluster = cluster;
+        Cluster = cluster;
         _observer = observer;
         _optionalProbes = optionalProbes ?? OptionalProbeCatalog.All;
         _time = cluster.Time;
@@ -67,6 +63,8 @@ internal sealed class ClusterProber : IDisposable
             CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }
 
+    public ClusterContext Cluster { get; }
+
     /// <summary>The endpoints that are currently probed.</summary>
     public IReadOnlyList<EndpointProber> Endpoints => _endpoints;
 
@@ -76,48 +74,14 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>Expires the results of <see cref="FailoverProbes"/>.</summary>
     public ResultExpiry FailoverExpiry { get; }
 
+    /// <summary>
+    /// When the probes of a one-off check last completed, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>. Their results do not
+    /// age while the check waits for samples. Null if the probes run on their schedules.
+    /// </summary>
+    public Instant? ResultsFrozenAt { get; set; }
+
     /// <summary>Runs the probes until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
-
-    /// <summary>Runs one probe round immediately, as an alternative to <see cref="RunAsync"/>.</summary>
-    /// <param name="onEndpointCompleted">Called for each endpoint when its probes have completed.</param>
-    public async Task CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
-    {
-        var endpoints = _endpoints;
-        var statusTasks = endpoints.ToDictionary(e => e, e => e.CheckStatusAsync(cancellationToken));
-        await WaitForStatusAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
-        await Task.WhenAll([
-            .. endpoints.Select(e => CompleteCheckAsync(e, statusTasks[e], onEndpointCompleted, cancellationToken)),
-            CheckFailoverProbesAsync(cancellationToken)]);
-
-        // The round overlapped an election and the endpoint probes have since succeeded on a retry, so retry the cluster probe too.
-        if (GetFailoverSnapshots().Any(o => o.Last is { Succeeded: false }) && GetSnapshot().IsWritable == true)
-        {
-            await CheckFailoverProbesAsync(cancellationToken);
-        }
-
-        _checkEndedAt = _cluster.Pauses.GetUnpausedTime();
-    }
-
-    /// <summary>Repeats the probe round of a one-off check against some of the endpoints.</summary>
-    public async Task RepeatCheckAsync(IReadOnlyList<EndpointAddress> addresses, CancellationToken cancellationToken)
-    {
-        var probers = _endpoints.FindAll(e => addresses.Contains(e.Endpoint.Address));
-        await Task.WhenAll(probers.Select(e => e.RepeatCheckAsync(cancellationToken)));
-        _checkEndedAt = probers.Count > 0 ? _cluster.Pauses.GetUnpausedTime() : _checkEndedAt;
-    }
-
-    /// <summary>Runs one probe round against an endpoint that was discovered during the first round.</summary>
-    public async Task CheckEndpointAsync(
-        EndpointAddress address, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
-    {
-        if (_endpoints.Find(e => e.Endpoint.Address == address) is { } endpoint)
-        {
-            var statusTask = endpoint.CheckStatusAsync(cancellationToken);
-            await WaitForStatusAsync(statusTask, cancellationToken);
-            await CompleteCheckAsync(endpoint, statusTask, onEndpointCompleted, cancellationToken);
-        }
-    }
 
     /// <summary>Starts probing a discovered endpoint and includes it in the cluster probe.</summary>
     public void AddDiscovered(EndpointAddress address) => StartEndpoint(address, EndpointSource.Discovered);
@@ -131,8 +95,8 @@ internal sealed class ClusterProber : IDisposable
             _endpointsByLabel.TryRemove(address.Label, out _);
             _endpointLoops.Remove(prober, out var loop);
             await loop!.StopAsync();
-            _cluster.Identity.Remove(address.Label);
-            _cluster.MemberMetrics.Remove(address.Label);
+            Cluster.Identity.Remove(address.Label);
+            Cluster.MemberMetrics.Remove(address.Label);
             _observer.OnProbeEvent(address, new ProbeEvent.ProbingStopped());
             prober.Dispose();
         }
@@ -142,18 +106,17 @@ internal sealed class ClusterProber : IDisposable
     {
         var operations = GetFailoverSnapshots();
 
-        // The results of a one-off check do not age while it waits for samples.
-        var since = (_checkEndedAt ?? _cluster.Pauses.GetUnpausedTime()) - _cluster.Probe.Interval - _cluster.Probe.Timeout;
+        var since = (ResultsFrozenAt ?? Cluster.Pauses.GetUnpausedTime()) - Cluster.Probe.Interval - Cluster.Probe.Timeout;
         var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
         return new ClusterSnapshot
         {
-            Name = _cluster.Name,
+            Name = Cluster.Name,
             TakenAtUtc = _time.GetUtcNow(),
             TakenAt = _time.Now(),
             Endpoints = endpoints,
             Operations = operations,
-            ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
+            ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? Cluster.Identity.Id : null,
             IsWritable = IsWritable([.. puts], since, [.. GetWriteSkipReasons(tick: 1)]),
         };
     }
@@ -178,7 +141,7 @@ internal sealed class ClusterProber : IDisposable
     /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
     /// </summary>
     public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
-        _endpoints.Select(e => e.Endpoint.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
+        _endpoints.Select(e => e.Endpoint.Status).Where(s => Cluster.Identity.Matches(s?.ClusterId))
             .Select(s => WriteGuard.GetSkipReason(s, tick));
 
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
@@ -204,33 +167,11 @@ internal sealed class ClusterProber : IDisposable
             : null;
     }
 
-    // A member's status determines which other requests may be sent to it. The wait is short so that a hung member does not delay the other
-    // probes by a full timeout.
-    private Task<Task> WaitForStatusAsync(Task statusTasks, CancellationToken cancellationToken) =>
-        Task.WhenAny(statusTasks, Task.Delay(MaxStatusWait, _time, cancellationToken));
-
-    private static async Task CompleteCheckAsync(
-        EndpointProber prober, Task statusTask, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
-    {
-        await prober.CheckDataAsync(statusTask, cancellationToken);
-        onEndpointCompleted(prober.Endpoint.Address);
-    }
-
-    private async Task CheckFailoverProbesAsync(CancellationToken cancellationToken)
-    {
-        FailoverExpiry.Disable();
-        await Task.WhenAll(FailoverProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
-        foreach (var probe in FailoverProbes.Where(o => o.State.Last is { Succeeded: true }))
-        {
-            await probe.ProbeNowAsync(1, cancellationToken);
-        }
-    }
-
     private FailoverProbe CreateFailoverProbe(ProbeOperation operation) => new(
-        new OperationState(operation, _observer, FailoverExpiry, _time, _cluster.Pauses),
+        new OperationState(operation, _observer, FailoverExpiry, _time, Cluster.Pauses),
         _timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
         this,
-        _cluster);
+        Cluster);
 
     private async Task RunFailoverProbesAsync(CancellationToken cancellationToken)
     {
@@ -249,21 +190,21 @@ internal sealed class ClusterProber : IDisposable
 
     private void StartEndpoint(EndpointAddress address, EndpointSource source)
     {
-        var operations = EndpointProber.GetOperations(_cluster.Probe, _optionalProbes);
+        var operations = EndpointProber.GetOperations(Cluster.Probe, _optionalProbes);
         _observer.OnProbeEvent(address, new ProbeEvent.ProbingStarted(operations, address));
-        _cluster.Identity.Add(address.Label);
-        _cluster.MemberMetrics.Register(address.Label);
-        var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer);
+        Cluster.Identity.Add(address.Label);
+        Cluster.MemberMetrics.Register(address.Label);
+        var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, Cluster, _observer);
         var prober = new EndpointProber(endpoint, source, _optionalProbes);
         _endpointLoops.Add(prober, _loops.Add(
-            _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
+            Cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpointsByLabel[address.Label] = endpoint;
         _endpoints = [.. _endpoints, prober];
     }
 
     private Task<TimeSpan> RefreshCredentialsAsync(CancellationToken cancellationToken)
     {
-        _cluster.Credentials.Refresh();
+        Cluster.Credentials.Refresh();
         return Task.FromResult(CredentialsRefreshInterval);
     }
 }

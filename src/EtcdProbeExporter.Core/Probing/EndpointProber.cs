@@ -69,53 +69,6 @@ internal sealed class EndpointProber : IDisposable
         }
     }
 
-    /// <summary>Runs the first half of a one-off probe round: the status, which determines which other requests may be sent.</summary>
-    public Task CheckStatusAsync(CancellationToken cancellationToken)
-    {
-        Endpoint.Expiry.Disable();
-        return Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
-    }
-
-    /// <summary>
-    /// Runs the second half of a one-off probe round. The remaining operations run concurrently, so that a hung member costs only one
-    /// timeout. Those that succeed are repeated, because their first call includes connection setup and JIT compilation. If the round
-    /// overlapped an election, all operations are repeated to report the state after the election.
-    /// </summary>
-    /// <param name="statusTask">The first half, which may still be running.</param>
-    public async Task CheckDataAsync(Task statusTask, CancellationToken cancellationToken)
-    {
-        var dataProbes = Probes.RemoveAll(o => o.Operation == ProbeOperation.Status);
-        Task[] others = [Endpoint.MemberList.PollAsync(cancellationToken), DetectGatewayAsync(cancellationToken), statusTask];
-        await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
-
-        // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
-        if (dataProbes.Any(o => o.State.Last?.Failure is FailureReason.NoLeader or FailureReason.LeaderChanged))
-        {
-            await Task.WhenAll(Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
-            return;
-        }
-
-        var optionalTask = Task.WhenAll(OptionalProbes.Select(probe => probe.RunOnceAsync(cancellationToken)));
-        foreach (var probe in Probes.Where(o => o.State.Last is { Succeeded: true }))
-        {
-            await probe.ProbeNowAsync(0, cancellationToken);
-        }
-
-        await optionalTask;
-    }
-
-    /// <summary>Repeats a one-off probe round, with all operations at once.</summary>
-    public async Task RepeatCheckAsync(CancellationToken cancellationToken)
-    {
-        // Without the member's metrics, only a read that no commit delays can show the network latency. See NetworkBaseline.
-        if (Endpoint.Cluster.MemberMetrics.Get(Endpoint.Address.Label).Summary is null)
-        {
-            await Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(0, cancellationToken);
-        }
-
-        await Task.WhenAll(Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
-    }
-
     /// <summary>
     /// Requests the status outside the schedule to confirm an anomaly. The request is not counted in the metrics. If it fails, the previous
     /// status is kept.
@@ -202,7 +155,7 @@ internal sealed class EndpointProber : IDisposable
     /// Sends a read on a second connection. A gateway that picks a different member for each connection is then detected immediately,
     /// instead of at the first connection rotation ten minutes later.
     /// </summary>
-    private Task<ProbeResult> DetectGatewayAsync(CancellationToken cancellationToken) =>
+    public Task<ProbeResult> DetectGatewayAsync(CancellationToken cancellationToken) =>
         Endpoint.Connection.UseSeparateConnectionAsync(client => Endpoint.Requests.SendAsync(
             ProbeOperation.GetLocal, client, Endpoint.Cluster.Probe.Timeout, cancellationToken, isValidation: true));
 

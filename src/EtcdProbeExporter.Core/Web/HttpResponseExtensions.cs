@@ -1,5 +1,4 @@
 using System.Text;
-using EtcdProbeExporter.Configuration;
 
 namespace EtcdProbeExporter.Web;
 
@@ -22,12 +21,6 @@ internal static class HttpResponseExtensions
 
     public static Task SendAsync(HttpContext context, int status, string text) =>
         SendAsync(context, status, PlainText, Encoding.UTF8.GetBytes(text));
-
-    /// <summary>Responds with 404. If the cluster's name is assigned to another shard, the body names that shard.</summary>
-    public static Task SendClusterNotFoundAsync(HttpContext context, ShardConfiguration shard, string? cluster) => SendAsync(
-        context,
-        StatusCodes.Status404NotFound,
-        shard.DescribeOtherOwner(cluster) is { } owner ? $"cluster not found; {owner}\n" : "cluster not found\n");
 
     /// <summary>Sends a complete response. For a HEAD request, Kestrel omits the body and keeps the Content-Length header.</summary>
     public static Task SendAsync(HttpContext context, int status, string contentType, ReadOnlyMemory<byte> body)

@@ -46,7 +46,7 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
 
         if (clusters.Count == 0)
         {
-            return HttpResponseExtensions.SendClusterNotFoundAsync(context, exporter.Shard, cluster);
+            return ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster);
         }
 
         var match = clusters[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
@@ -77,7 +77,7 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
         // An empty list would wrongly suggest that nothing has happened in another shard's cluster.
         var cluster = context.Request.GetQueryValue("cluster");
         return cluster is not null && !exporter.Shard.Owns(cluster)
-            ? HttpResponseExtensions.SendClusterNotFoundAsync(context, exporter.Shard, cluster)
+            ? ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster)
             : HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, serialize(cluster, since));
     }
 

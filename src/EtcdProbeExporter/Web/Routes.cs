@@ -85,7 +85,7 @@ internal sealed class Routes(
         var page = _guard.RenderReports("/", exporter.GetClusterReports(), reports => _page.Render(reports, cluster, configuration));
         if (page is null)
         {
-            return HttpResponseExtensions.SendClusterNotFoundAsync(context, exporter.Shard, cluster);
+            return ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster);
         }
 
         context.Response.Headers.ContentSecurityPolicy = StatusPageRenderer.ContentSecurityPolicy;

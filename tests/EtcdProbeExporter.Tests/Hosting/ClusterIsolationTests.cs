@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
@@ -30,11 +31,11 @@ public sealed class ClusterIsolationTests : IDisposable
     [Fact]
     public async Task Failed_diagnosis_keeps_the_core_metrics_and_reports_an_internal_error()
     {
-        await _cluster.Monitor.CheckAsync(_ => { }, default);
+        await new ClusterCheck(_cluster.Monitor).RunAsync(_ => { }, default);
         (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_incident_open*");
         _historyClock.FailsMonotonicClock = true;
 
-        var state = await _cluster.Monitor.CheckAsync(_ => { }, default);
+        var state = await new ClusterCheck(_cluster.Monitor).RunAsync(_ => { }, default);
 
         _cluster.Latest.State.Should().BeSameAs(state);
         _cluster.Latest.Diagnosis.IsHealthy.Should().BeFalse();
@@ -47,7 +48,7 @@ public sealed class ClusterIsolationTests : IDisposable
     [Fact]
     public async Task Failed_evaluation_withdraws_the_previous_state_until_an_evaluation_succeeds()
     {
-        await _cluster.Monitor.CheckAsync(_ => { }, default);
+        await new ClusterCheck(_cluster.Monitor).RunAsync(_ => { }, default);
         _cluster.Latest.State.Probes.IsWritable.Should().BeFalse();
         (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*");
         _evaluationClock.FailsWallClock = true;
@@ -60,7 +61,7 @@ public sealed class ClusterIsolationTests : IDisposable
             .And.NotContainMatch("etcd_probe_cluster_writable*").And.NotContainMatch("etcd_probe_endpoint_state*");
 
         _evaluationClock.FailsWallClock = false;
-        await _cluster.Monitor.CheckAsync(_ => { }, default);
+        await new ClusterCheck(_cluster.Monitor).RunAsync(_ => { }, default);
 
         (await GetSeriesAsync()).Should().ContainMatch("etcd_probe_cluster_writable*").And.ContainMatch("etcd_probe_endpoint_state*");
     }

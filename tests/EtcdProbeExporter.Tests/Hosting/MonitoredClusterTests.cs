@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Incidents;
@@ -21,7 +22,7 @@ public sealed class MonitoredClusterTests : IDisposable
     {
         _cluster.Latest.Incident.Should().BeNull("nothing was probed yet");
 
-        var state = await _cluster.Monitor.CheckAsync(_ => { }, default);
+        var state = await new ClusterCheck(_cluster.Monitor).RunAsync(_ => { }, default);
 
         state.Should().BeSameAs(_cluster.Latest.State);
         _cluster.Latest.Diagnosis.IsHealthy.Should().BeFalse();
@@ -46,7 +47,7 @@ public sealed class MonitoredClusterTests : IDisposable
     public async Task Disposing_a_replaced_cluster_keeps_the_series_of_its_successor()
     {
         var first = CreateCluster();
-        await first.Monitor.CheckAsync(_ => { }, default);
+        await new ClusterCheck(first.Monitor).RunAsync(_ => { }, default);
         using var next = CreateCluster();
         var before = await GetSeriesAsync();
 

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
@@ -20,7 +21,7 @@ public sealed class FeatureMetricsTests
         using var instruments = new ClusterInstruments(metrics, cluster);
         using var monitor = new ClusterMonitor(TestDependencies.CreateClusterContext(cluster), instruments);
 
-        await monitor.CheckAsync(_ => { }, default);
+        await new ClusterCheck(monitor).RunAsync(_ => { }, default);
         metrics.Refresh();
 
         (await metrics.Registry.GetSeriesAsync()).Should()

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
@@ -41,7 +42,7 @@ public sealed class ClusterMonitorTests : IDisposable
     {
         var completed = new ConcurrentQueue<EndpointAddress>();
 
-        var state = await _monitor.CheckAsync(completed.Enqueue, _stop.Token);
+        var state = await new ClusterCheck(_monitor).RunAsync(completed.Enqueue, _stop.Token);
 
         completed.Should().Equal(UnreachableEndpoint);
         state.Should().BeSameAs(_monitor.Latest);

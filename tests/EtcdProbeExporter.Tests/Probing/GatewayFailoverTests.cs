@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
@@ -24,7 +25,7 @@ public sealed class GatewayFailoverTests
         await prober.RefreshStatusAsync(TimeSpan.FromSeconds(30), CancellationToken.None);
         var hungConnection = gateway.Requests[0].Connection;
         gateway.IsReadBlocked = request => request.Connection == hungConnection;
-        await prober.CheckAsync(static _ => { }, CancellationToken.None);
+        await new ProbeRound(prober).RunAsync(static _ => { }, CancellationToken.None);
 
         // The detector remembers four connections, so further ones displace the only one that reached the other member.
         var detector = prober.Endpoints.Single().Endpoint.Member.KindDetector;
@@ -35,7 +36,7 @@ public sealed class GatewayFailoverTests
 
         prober.Endpoints.Single().Endpoint.Kind.Should().Be(EndpointKind.Gateway);
 
-        await prober.CheckAsync(static _ => { }, CancellationToken.None);
+        await new ProbeRound(prober).RunAsync(static _ => { }, CancellationToken.None);
 
         prober.GetSnapshot().GetLastResult(ProbeOperation.Get)!.Value.Failure.Should().BeNull();
         prober.Endpoints.Single().Endpoint.Kind.Should().Be(EndpointKind.Gateway, "the winning connections say nothing about the others");
@@ -57,14 +58,14 @@ public sealed class GatewayFailoverTests
         using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration), DelegateObserver.None);
         await prober.RefreshStatusAsync(TimeSpan.FromSeconds(30), CancellationToken.None);
         first.IsReadBlocked = second.IsReadBlocked = static _ => true;
-        await prober.CheckAsync(static _ => { }, CancellationToken.None);
+        await new ProbeRound(prober).RunAsync(static _ => { }, CancellationToken.None);
         foreach (var (endpoint, otherId) in prober.Endpoints.Zip([2UL, 1UL]))
         {
             endpoint.Member.KindDetector.RecordResponse(connection: -1, otherId);
             endpoint.Kind.Should().Be(EndpointKind.Gateway);
         }
 
-        await prober.CheckAsync(static _ => { }, CancellationToken.None);
+        await new ProbeRound(prober).RunAsync(static _ => { }, CancellationToken.None);
 
         gateways.Should().ContainSingle(gateway => gateway.Requests.DistinctBy(request => request.Connection).Count() > 3);
     }

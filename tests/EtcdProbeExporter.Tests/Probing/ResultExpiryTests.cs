@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Common.Scheduling;
@@ -54,7 +55,7 @@ public sealed class ResultExpiryTests
         await using var member = await FakeEtcdMember.StartAsync(1);
         var configuration = ClusterConfiguration.Default with { Endpoints = [member.Address] };
         using var prober = new ClusterProber(TestDependencies.CreateClusterContext(configuration, _time), DelegateObserver.None);
-        await prober.CheckAsync(static _ => { }, CancellationToken.None);
+        await new ProbeRound(prober).RunAsync(static _ => { }, CancellationToken.None);
         var earlier = prober.GetSnapshot();
 
         _time.Advance(TimeSpan.FromMinutes(1));

@@ -162,13 +162,14 @@ internal static class CheckRunner
         ClusterContext cluster, bool compareHashes, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
         using var monitor = new ClusterMonitor(cluster);
-        var state = await monitor.CheckAsync(onEndpointCompleted, cancellationToken);
+        var check = new ClusterCheck(monitor);
+        var state = await check.RunAsync(onEndpointCompleted, cancellationToken);
         if (!compareHashes)
         {
             return (state, null);
         }
 
-        (state, var hashCount) = await monitor.CheckHashesAsync(cancellationToken);
+        (state, var hashCount) = await check.CompareHashesAsync(cancellationToken);
         var memberCount = state.View.Voters?.Count(voter => voter.IsResponding) ?? 0; // Learners do not serve HashKV.
         return (state, hashCount >= memberCount && memberCount > 0 ? null
             : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {hashCount} of {memberCount} members returned a data hash. "

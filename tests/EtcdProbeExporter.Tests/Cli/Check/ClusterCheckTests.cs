@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
@@ -261,7 +262,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
     private async Task<(ClusterState State, IReadOnlyList<EndpointAddress> Completed)> CheckAsync(ClusterMonitor monitor)
     {
         var completed = new ConcurrentQueue<EndpointAddress>();
-        var checking = monitor.CheckAsync(completed.Enqueue, CancellationToken.None);
+        var checking = new ClusterCheck(monitor).RunAsync(completed.Enqueue, CancellationToken.None);
         await Condition.EventuallyAsync(
             () =>
             {

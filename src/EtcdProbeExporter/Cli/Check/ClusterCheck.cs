@@ -1,13 +1,16 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Monitoring;
+namespace EtcdProbeExporter.Cli.Check;
 
-// The one-off check, which does in a few seconds what the running monitor does continuously.
-internal sealed partial class ClusterMonitor
+/// <summary>Checks one cluster once. It does in a few seconds what a running <see cref="ClusterMonitor"/> does continuously.</summary>
+/// <param name="monitor">A monitor that is not running.</param>
+internal sealed class ClusterCheck(ClusterMonitor monitor)
 {
     private const int MaxRechecks = 4;
 
@@ -28,22 +31,29 @@ internal sealed partial class ClusterMonitor
     /// <summary>The pause before each further probe round, in which a running backend commit completes.</summary>
     private static readonly TimeSpan CheckRoundDelay = TimeSpan.FromMilliseconds(500);
 
+    private readonly ClusterContext _cluster = monitor.Cluster;
+    private readonly TimeProvider _time = monitor.Cluster.Time;
+    private readonly MemberMetricsSampler _sampler = monitor.Sampler;
+    private readonly ProbeRound _round = new(monitor.Prober);
+
+    private ClusterState Latest => monitor.Latest;
+
     /// <summary>
-    /// Runs one probe round and evaluates it, as an alternative to <see cref="RunAsync"/>. The members' metrics are sampled before and
-    /// after the round. If something is slow, further rounds follow for a few seconds.
+    /// Runs one probe round and evaluates it. The members' metrics are sampled before and after the round. If something is slow, further
+    /// rounds follow for a few seconds.
     /// </summary>
-    public async Task<ClusterState> CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    public async Task<ClusterState> RunAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        _isSingleCheck = true;
+        monitor.IsSingleCheck = true;
         var startedAt = _time.Now();
         var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
-            .RunAsync(_backupProbe.CheckAsync, cancellationToken);
-        await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _prober.CheckAsync(onEndpointCompleted, cancellationToken));
-        if (await DiscoverAsync(Evaluate()) is { Count: > 0 } discovered)
+            .RunAsync(monitor.BackupProbe.CheckAsync, cancellationToken);
+        await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _round.RunAsync(onEndpointCompleted, cancellationToken));
+        if (await monitor.DiscoverAsync(monitor.Evaluate()) is { Count: > 0 } discovered)
         {
             await SampleAndProbeAsync(
-                [.. Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
-                () => Task.WhenAll(discovered.Select(e => _prober.CheckEndpointAsync(e, onEndpointCompleted, cancellationToken))));
+                [.. monitor.Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
+                () => Task.WhenAll(discovered.Select(e => _round.RunOnEndpointAsync(e, onEndpointCompleted, cancellationToken))));
         }
 
         await backupTask;
@@ -64,10 +74,10 @@ internal sealed partial class ClusterMonitor
 
     /// <summary>Compares the data hashes of all members. Call this after a probe round.</summary>
     /// <returns>The updated state, and the number of members that returned a hash.</returns>
-    public async Task<(ClusterState State, int MemberCount)> CheckHashesAsync(CancellationToken cancellationToken)
+    public async Task<(ClusterState State, int MemberCount)> CompareHashesAsync(CancellationToken cancellationToken)
     {
-        var memberCount = await _hashProbe.CompareAsync(cancellationToken);
-        Evaluate();
+        var memberCount = await monitor.HashProbe.CompareAsync(cancellationToken);
+        monitor.Evaluate();
         return (Latest, memberCount);
     }
 
@@ -78,9 +88,9 @@ internal sealed partial class ClusterMonitor
     private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
     {
         var (sampling, sampledAt) = (Task.CompletedTask, _time.Now());
-        while (await Task.WhenAny(probing, Task.Delay(RecheckDelay, _time, cancellationToken)) != probing)
+        while (await Task.WhenAny(probing, Task.Delay(ClusterMonitor.RecheckDelay, _time, cancellationToken)) != probing)
         {
-            Evaluate();
+            monitor.Evaluate();
             if (sampling.IsCompleted && _time.Now() - sampledAt >= CheckSampleInterval)
             {
                 await sampling;
@@ -97,12 +107,13 @@ internal sealed partial class ClusterMonitor
     /// </summary>
     private async Task CollectEvidenceAsync(CancellationToken cancellationToken)
     {
-        var state = Evaluate();
-        var handshakes = Task.WhenAll(_peerPortProbe.GetDueEndpoints(state).Where(e => e.State == EndpointState.Unresponsive).Select(e =>
-            CreateSamplingBoundary(e.Probes).RunAsync(token => _peerPortProbe.ProbeAsync(e.Probes, state.View, token), cancellationToken)));
-        for (var recheck = 0; recheck < MaxRechecks && _evaluator.NeedsStatusRefresh; recheck++)
+        var state = monitor.Evaluate();
+        var unresponsive = monitor.PeerPortProbe.GetDueEndpoints(state).Where(e => e.State == EndpointState.Unresponsive);
+        var handshakes = Task.WhenAll(unresponsive.Select(e => monitor.CreateSamplingBoundary(e.Probes)
+            .RunAsync(token => monitor.PeerPortProbe.ProbeAsync(e.Probes, state.View, token), cancellationToken)));
+        for (var recheck = 0; recheck < MaxRechecks && monitor.NeedsStatusRefresh; recheck++)
         {
-            await RecheckAsync(cancellationToken);
+            await monitor.RecheckAsync(cancellationToken);
         }
 
         // A stall needs two samples, and two more if the member loses its leader in between.
@@ -118,9 +129,9 @@ internal sealed partial class ClusterMonitor
         await handshakes;
 
         // The member metrics need a fresh status to confirm.
-        if (Evaluate().Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
+        if (monitor.Evaluate().Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
         {
-            await RecheckAsync(cancellationToken);
+            await monitor.RecheckAsync(cancellationToken);
         }
     }
 
@@ -151,7 +162,7 @@ internal sealed partial class ClusterMonitor
         {
             await Task.Delay(CheckRoundDelay, _time, cancellationToken);
             var usable = Latest.Endpoints.Where(e => e.Traits.IsUsable).Select(e => e.Probes.Address);
-            await EvaluateUntilCompleteAsync(_prober.RepeatCheckAsync([.. usable], cancellationToken), cancellationToken);
+            await EvaluateUntilCompleteAsync(_round.RepeatAsync([.. usable], cancellationToken), cancellationToken);
             await CollectEvidenceAsync(cancellationToken);
             await SampleAsync(GetMembersToSample(), cancellationToken);
         }
@@ -173,7 +184,7 @@ internal sealed partial class ClusterMonitor
     private async Task SampleAsync(List<EndpointSnapshot> endpoints, CancellationToken cancellationToken)
     {
         await WaitAndFetchAsync(endpoints, cancellationToken);
-        Evaluate();
+        monitor.Evaluate();
     }
 
     private async Task WaitAndFetchAsync(List<EndpointSnapshot> endpoints, CancellationToken cancellationToken)
@@ -183,5 +194,5 @@ internal sealed partial class ClusterMonitor
     }
 
     private Task FetchAsync(IEnumerable<EndpointSnapshot> endpoints, CancellationToken cancellationToken) => Task.WhenAll(
-        endpoints.Select(e => CreateSamplingBoundary(e).RunAsync(token => _sampler.SampleAsync(e, token), cancellationToken)));
+        endpoints.Select(e => monitor.CreateSamplingBoundary(e).RunAsync(token => _sampler.SampleAsync(e, token), cancellationToken)));
 }

@@ -1,0 +1,126 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Cli.Check;
+
+/// <summary>Runs the probes of a cluster immediately, instead of on their schedules.</summary>
+/// <param name="prober">A prober that is not running.</param>
+internal sealed class ProbeRound(ClusterProber prober)
+{
+    private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Probes every endpoint and the cluster.</summary>
+    /// <param name="onEndpointCompleted">Called for each endpoint when its probes have completed.</param>
+    public async Task RunAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        var endpoints = prober.Endpoints;
+        var statusTasks = endpoints.ToDictionary(e => e, e => ProbeStatusAsync(e, cancellationToken));
+        await WaitForStatusAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
+        await Task.WhenAll([.. endpoints.Select(CompleteEndpointAsync), ProbeClusterAsync(cancellationToken)]);
+
+        // The round overlapped an election and the endpoint probes have since succeeded on a retry, so retry the cluster probe too.
+        if (prober.FailoverProbes.Any(o => o is { IsSupported: true, State.Last.Succeeded: false })
+            && prober.GetSnapshot().IsWritable == true)
+        {
+            await ProbeClusterAsync(cancellationToken);
+        }
+
+        prober.ResultsFrozenAt = prober.Cluster.Pauses.GetUnpausedTime();
+
+        async Task CompleteEndpointAsync(EndpointProber endpoint)
+        {
+            await ProbeDataAsync(endpoint, statusTasks[endpoint], cancellationToken);
+            onEndpointCompleted(endpoint.Endpoint.Address);
+        }
+    }
+
+    /// <summary>Probes an endpoint that was discovered during the first round.</summary>
+    public async Task RunOnEndpointAsync(
+        EndpointAddress address, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        if (prober.Endpoints.FirstOrDefault(e => e.Endpoint.Address == address) is { } endpoint)
+        {
+            var statusTask = ProbeStatusAsync(endpoint, cancellationToken);
+            await WaitForStatusAsync(statusTask, cancellationToken);
+            await ProbeDataAsync(endpoint, statusTask, cancellationToken);
+            onEndpointCompleted(endpoint.Endpoint.Address);
+        }
+    }
+
+    /// <summary>Probes some of the endpoints again, with all operations at once.</summary>
+    public async Task RepeatAsync(IReadOnlyList<EndpointAddress> addresses, CancellationToken cancellationToken)
+    {
+        var endpoints = prober.Endpoints.Where(e => addresses.Contains(e.Endpoint.Address)).ToList();
+        await Task.WhenAll(endpoints.Select(RepeatOnEndpointAsync));
+        if (endpoints.Count > 0)
+        {
+            prober.ResultsFrozenAt = prober.Cluster.Pauses.GetUnpausedTime();
+        }
+
+        async Task RepeatOnEndpointAsync(EndpointProber endpoint)
+        {
+            // Without the member's metrics, only a read that no commit delays can show the network latency. See NetworkBaseline.
+            if (prober.Cluster.MemberMetrics.Get(endpoint.Endpoint.Address.Label).Summary is null)
+            {
+                await endpoint.Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(0, cancellationToken);
+            }
+
+            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        }
+    }
+
+    private static Task ProbeStatusAsync(EndpointProber endpoint, CancellationToken cancellationToken)
+    {
+        endpoint.Endpoint.Expiry.Disable();
+        return endpoint.Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
+    }
+
+    /// <summary>
+    /// Runs the operations other than the status concurrently, so that a hung member costs only one timeout. Those that succeed are
+    /// repeated, because their first call includes connection setup and JIT compilation. If the round overlapped an election, all
+    /// operations are repeated to report the state after the election.
+    /// </summary>
+    /// <param name="statusTask">The status probe, which may still be running.</param>
+    private static async Task ProbeDataAsync(EndpointProber endpoint, Task statusTask, CancellationToken cancellationToken)
+    {
+        var dataProbes = endpoint.Probes.RemoveAll(o => o.Operation == ProbeOperation.Status);
+        Task[] others =
+            [endpoint.Endpoint.MemberList.PollAsync(cancellationToken), endpoint.DetectGatewayAsync(cancellationToken), statusTask];
+        await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
+
+        // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
+        if (dataProbes.Any(o => o.State.Last?.Failure is FailureReason.NoLeader or FailureReason.LeaderChanged))
+        {
+            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+            return;
+        }
+
+        var optionalTask = Task.WhenAll(endpoint.OptionalProbes.Select(probe => probe.RunOnceAsync(cancellationToken)));
+        foreach (var probe in endpoint.Probes.Where(o => o.State.Last is { Succeeded: true }))
+        {
+            await probe.ProbeNowAsync(0, cancellationToken);
+        }
+
+        await optionalTask;
+    }
+
+    // A member's status determines which other requests may be sent to it. The wait is short so that a hung member does not delay the other
+    // probes by a full timeout.
+    private Task<Task> WaitForStatusAsync(Task statusTasks, CancellationToken cancellationToken) =>
+        Task.WhenAny(statusTasks, Task.Delay(MaxStatusWait, prober.Cluster.Time, cancellationToken));
+
+    /// <summary>
+    /// Runs the cluster probe. Operations that succeed are repeated, starting with the next endpoint, so that the reported latency excludes
+    /// the exporter's startup cost.
+    /// </summary>
+    private async Task ProbeClusterAsync(CancellationToken cancellationToken)
+    {
+        prober.FailoverExpiry.Disable();
+        await Task.WhenAll(prober.FailoverProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        foreach (var probe in prober.FailoverProbes.Where(o => o.State.Last is { Succeeded: true }))
+        {
+            await probe.ProbeNowAsync(1, cancellationToken);
+        }
+    }
+}
