@@ -104,7 +104,7 @@ internal static class HelpText
             var value => $"default: {value}",
         };
         var constraint = setting.Parser.ConstraintDescription is not { } text ? null
-            : text.StartsWith("must ", StringComparison.Ordinal) ? text
+            : setting.Parser.DescribesForbiddenValues ? text
             : $"allowed: {text}";
         string[] details = [.. new[] { setting.Variable, defaultValue, constraint }.OfType<string>()];
         return setting.Help.Split(' ').Concat(

@@ -25,6 +25,9 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     public string Node { get; private init; } = "";
 
+    /// <summary>The runbook to which <see cref="Text"/> refers, or null if it refers to none.</summary>
+    public string? Runbook { get; private init; }
+
     /// <summary>For a step that is repeated on each member, the endpoints in order, with the leader last.</summary>
     public IReadOnlyList<string> EndpointOrder { get; private init; } = [];
 
@@ -49,6 +52,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             Endpoint = endpoint?.Label,
             Member = member,
             Node = node,
+            Runbook = denial is null ? cause.StepRunbook : null,
             EndpointOrder = cause.Target == RemediationTarget.DatabaseSpace ? GetEndpointsLeaderLast(state) : [],
         };
 

@@ -62,6 +62,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     private string? RecoveryText { get; init; }
 
+    private bool HasRecoveredDuringDowntime { get; init; }
+
     /// <summary>See <see cref="IncidentCostAccumulator"/>.</summary>
     private DateTimeOffset? LastAcknowledgedAt { get; init; }
 
@@ -78,7 +80,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
         // The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime
         // say nothing about an incident that ended during it.
-        return next.RecoveryText == RecoveredDuringDowntime ? next
+        return next.HasRecoveredDuringDowntime ? next
             : next.WithMemberMetrics(WorstMetricsAccumulator.Update(next.Incident!, diagnosis.State));
     }
 
@@ -100,7 +102,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         };
         if (faults.Count > 0)
         {
-            return next with { Recovered = null, HealthyDuration = TimeSpan.Zero, RecoveryText = null };
+            return next with { Recovered = null, HealthyDuration = TimeSpan.Zero, RecoveryText = null, HasRecoveredDuringDowntime = false };
         }
 
         var recovered = Recovered ?? (state.TakenAt, incident.DurationSeconds);
@@ -178,6 +180,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             Recovered = null,
             HealthyDuration = TimeSpan.Zero,
             RecoveryText = null,
+            HasRecoveredDuringDowntime = false,
         };
 
         bool IsOngoing(EndpointCost cost) => ongoing.Exists(f => f.Endpoint == cost.Endpoint);
@@ -207,7 +210,12 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         var next = Update(diagnosis, delta);
         return next is { IsOpen: true, RecoveryText: not null }
-            ? next.WithMemberMetrics(Incident?.MemberMetrics) with { RecoveryText = RecoveredDuringDowntime } : next;
+            ? next.WithMemberMetrics(Incident?.MemberMetrics) with
+            {
+                RecoveryText = RecoveredDuringDowntime,
+                HasRecoveredDuringDowntime = true,
+            }
+            : next;
     }
 
     /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>

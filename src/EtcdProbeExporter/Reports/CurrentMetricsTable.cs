@@ -82,7 +82,8 @@ internal static class CurrentMetricsTable
         MemberColumn column, Func<MemberMetricsSummary, LatencyHistogram?> select, LatencyThreshold threshold)
     {
         var latency = column.Metrics is { } metrics ? select(metrics) : null;
-        return latency is { Count: 0 } ? new(NoObservation, column.Endpoint.Traits.HasStallLocation ? Severity.Warning : null)
+        return latency is { Count: 0 }
+            ? new(NoObservation, column.Endpoint.Traits.HasStallLocation ? Severity.Warning : null) { HasNoObservation = true }
             : MemberMetricsRows.CreateLatencyCell(latency?.P99, threshold.Evaluate(latency));
     }
 
@@ -111,12 +112,12 @@ internal static class CurrentMetricsTable
             yield return $"Writes are stalled on {DisplayFormat.JoinNames(stalled)}. "
                 + $"An fsync or commit is counted only when it completes, so a hung disk shows \"{NoObservation}\" or its earlier latency.";
         }
-        else if (cells.Exists(cell => cell.Text == NoObservation))
+        else if (cells.Exists(cell => cell.HasNoObservation))
         {
             yield return $"{NoObservation}: nothing completed in this window. That is normal only without writes.";
         }
 
-        if (cells.Exists(cell => cell.Text.EndsWith(PeerRoundTripRows.SinceStartMarker, StringComparison.Ordinal)))
+        if (cells.Exists(cell => cell.IsSinceStart))
         {
             yield return PeerRoundTripRows.SinceStartNote;
         }

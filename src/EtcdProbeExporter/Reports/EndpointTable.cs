@@ -84,4 +84,11 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
 }
 
 /// <summary>A table cell. <c>Level</c> is the severity to highlight it with, or null for no highlighting.</summary>
-internal readonly record struct TableCell(string Text, Severity? Level = null);
+internal readonly record struct TableCell(string Text, Severity? Level = null)
+{
+    /// <summary>Whether the cell shows that nothing was observed, which a note under the table explains.</summary>
+    public bool HasNoObservation { get; init; }
+
+    /// <summary>Whether the value covers the time since the member started, which a note under the table explains.</summary>
+    public bool IsSinceStart { get; init; }
+}

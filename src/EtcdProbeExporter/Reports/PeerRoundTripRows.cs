@@ -64,5 +64,8 @@ internal static class PeerRoundTripRows
     private static TableCell CreateCell(PeerRoundTrip? link, Diagnosis diagnosis) =>
         link?.Latency.P99 is not { } p99 ? MemberMetricsRow.Unknown : new(
             DisplayFormat.FormatLatency(p99) + (link.IsSinceStart ? SinceStartMarker : ""),
-            diagnosis.IsAllClear ? MemberThresholds.EvaluatePeerRoundTrip(link) : MemberThresholds.PeerRoundTrip.Evaluate(link.Latency));
+            diagnosis.IsAllClear ? MemberThresholds.EvaluatePeerRoundTrip(link) : MemberThresholds.PeerRoundTrip.Evaluate(link.Latency))
+        {
+            IsSinceStart = link.IsSinceStart,
+        };
 }

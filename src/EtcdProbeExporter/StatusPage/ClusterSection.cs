@@ -13,9 +13,6 @@ namespace EtcdProbeExporter.StatusPage;
 /// </summary>
 internal static class ClusterSection
 {
-    /// <summary>The shared procedure that several first steps refer to. It has no alert, so no finding links to it.</summary>
-    private const string StartupRunbook = "MemberWillNotStart";
-
     private const int MaxFailureRows = 12;
 
     public static void Write(HtmlBuilder html, ClusterReport report)
@@ -59,10 +56,10 @@ internal static class ClusterSection
         if (diagnosis.FirstStep is { } step)
         {
             html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");
-            if (step.Text.Contains(StartupRunbook, StringComparison.Ordinal))
+            if (step.Runbook is { } runbook)
             {
-                var path = RunbookLink.GetPath(StartupRunbook, report.Name, step.Endpoint);
-                html.Add($"<p><a href=\"{path}\">{StartupRunbook} runbook</a></p>\n");
+                var path = RunbookLink.GetPath(runbook, report.Name, step.Endpoint);
+                html.Add($"<p><a href=\"{path}\">{runbook} runbook</a></p>\n");
             }
         }
         else if (diagnosis.IsHealthy)

@@ -9,6 +9,9 @@ internal abstract record ValueParser(string Name)
     /// <summary>A description of the allowed values, such as <c>100ms to 1d</c>.</summary>
     public string? ConstraintDescription { get; init; }
 
+    /// <summary>Whether <see cref="ConstraintDescription"/> states which values are forbidden instead.</summary>
+    public bool DescribesForbiddenValues { get; init; }
+
     /// <summary>Whether the flag can be given without a value, which means true.</summary>
     public bool IsSwitch { get; init; }
 

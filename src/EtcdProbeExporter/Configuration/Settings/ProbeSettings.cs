@@ -29,6 +29,7 @@ internal static class ProbeSettings
         "probe.key_prefix", new ValueParser<string>("prefix", raw => (raw.Text, null))
         {
             ConstraintDescription = $"must not overlap {string.Join(", ", KeyPrefixValidator.ProtectedPrefixes)}",
+            DescribesForbiddenValues = true,
             Constraint = KeyPrefixValidator.Validate,
         },
         "Prefix of every key that the exporter writes.",

@@ -16,6 +16,9 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <param name="Target">The target of the action.</param>
 internal sealed record Cause(string Name, Alert Alert, RemediationAction Action, RemediationTarget Target = RemediationTarget.None)
 {
+    /// <summary>The runbook for a member that does not start or must be replaced. It has no alert, so no finding links to it.</summary>
+    public const string StartupRunbook = "MemberWillNotStart";
+
     /// <summary>
     /// The measurement that justifies the action, as listed in docs/causes.md. It is empty if the definition only names an observation.
     /// The cause is then not determined, and the action must be <see cref="RemediationAction.Investigate"/>.
@@ -32,6 +35,9 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     /// <summary>A short form for lists of members, such as <c>down</c>. If null, the name of the endpoint state is used.</summary>
     public string? ShortText { get; init; }
+
+    /// <summary>The runbook to which the first step refers, in addition to that of the alert. Null if it refers to none.</summary>
+    public string? StepRunbook { get; init; }
 
     /// <summary>The endpoint state to which the cause applies. Null if it applies to a healthy endpoint or to the cluster.</summary>
     public EndpointState? State { get; init; }

@@ -83,6 +83,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Corrupt,
             StopsWrites = true,
             Condition = HasHashMismatch,
+            StepRunbook = Cause.StartupRunbook,
         };
 
     public static readonly Cause HashMismatchWithoutAlarm = CorruptAlarmWithHashMismatch with

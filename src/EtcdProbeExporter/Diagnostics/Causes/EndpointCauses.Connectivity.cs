@@ -96,6 +96,7 @@ internal static partial class EndpointCauses
         ShortText = "down",
         State = EndpointState.Unreachable,
         Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused),
+        StepRunbook = Cause.StartupRunbook,
     };
 
     public static readonly Cause DownAfterDiskStall =
@@ -151,6 +152,7 @@ internal static partial class EndpointCauses
         PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
         IsSymptomOf = Symptoms.WhileBrief,
+        StepRunbook = Cause.StartupRunbook,
     };
 
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)

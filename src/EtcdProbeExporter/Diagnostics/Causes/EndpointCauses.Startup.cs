@@ -18,6 +18,7 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, cluster) => IsRunningWithoutServing(endpoint) && (endpoint.Probes.Process!.HasLeader is { } hasLeader
             ? !hasLeader
             : !cluster.View.HasEffectiveLeader || cluster.PeerTraffic?.IsAlive(endpoint) == false),
+        StepRunbook = Cause.StartupRunbook,
     };
 
     // The member may be catching up, or something in front of its client port may be holding the connections.
@@ -49,6 +50,7 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
             && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
         Replaces = static (cause, context) => cause == Flapping && context.Endpoint.Restarts.IsRepeated,
+        StepRunbook = Cause.StartupRunbook,
     };
 
     /// <summary>Whether the cause shows that the member's process has exited, but not why.</summary>

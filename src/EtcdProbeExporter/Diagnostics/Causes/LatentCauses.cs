@@ -55,6 +55,7 @@ internal static class LatentCauses
             // A member has no name until it starts.
             FormatMembers = static view => DisplayFormat.JoinNames(
                 [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]),
+            StepRunbook = Cause.StartupRunbook,
         };
 
     public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait)
