@@ -105,7 +105,6 @@ internal sealed class ClusterProber : IDisposable
     public ClusterSnapshot GetSnapshot()
     {
         var operations = GetFailoverSnapshots();
-
         var since = (ResultsFrozenAt ?? Cluster.Pauses.GetUnpausedTime()) - Cluster.Probe.Interval - Cluster.Probe.Timeout;
         var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);

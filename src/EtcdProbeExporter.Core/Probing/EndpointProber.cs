@@ -84,6 +84,14 @@ internal sealed class EndpointProber : IDisposable
         }
     }
 
+    /// <summary>
+    /// Sends a read on a second connection. A gateway that picks a different member for each connection is then detected immediately,
+    /// instead of at the first connection rotation ten minutes later.
+    /// </summary>
+    public Task<ProbeResult> DetectGatewayAsync(CancellationToken cancellationToken) =>
+        Endpoint.Connection.UseSeparateConnectionAsync(client => Endpoint.Requests.SendAsync(
+            ProbeOperation.GetLocal, client, Endpoint.Cluster.Probe.Timeout, cancellationToken, isValidation: true));
+
     public EndpointSnapshot GetSnapshot()
     {
         var memberList = GetCurrentMemberList();
@@ -113,7 +121,6 @@ internal sealed class EndpointProber : IDisposable
             AcceptsConnections = Endpoint.Connection.AcceptsConnections,
             ReconnectCount = Endpoint.Connection.ReconnectCount,
             HasLateResponses = HasLateResponses(),
-
             OptionalResults = optional,
         };
     }
@@ -150,14 +157,6 @@ internal sealed class EndpointProber : IDisposable
         Task RunLimitedAsync(Func<Task> calls) =>
             Endpoint.Cluster.Limits.WarmUps.RunAsync(calls, Endpoint.Cluster.Time, cancellationToken);
     }
-
-    /// <summary>
-    /// Sends a read on a second connection. A gateway that picks a different member for each connection is then detected immediately,
-    /// instead of at the first connection rotation ten minutes later.
-    /// </summary>
-    public Task<ProbeResult> DetectGatewayAsync(CancellationToken cancellationToken) =>
-        Endpoint.Connection.UseSeparateConnectionAsync(client => Endpoint.Requests.SendAsync(
-            ProbeOperation.GetLocal, client, Endpoint.Cluster.Probe.Timeout, cancellationToken, isValidation: true));
 
     /// <summary>Adds the loops that keep the member list and the connection up to date.</summary>
     private void AddMaintenanceLoops(LoopGroup loops)

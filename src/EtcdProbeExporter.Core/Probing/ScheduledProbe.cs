@@ -5,8 +5,8 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
-/// Runs one operation on a fixed schedule. <see cref="ProbeAsync"/> is the whole life of a probe, and a subclass supplies the request:
-/// <see cref="EndpointProbe"/> sends it through one endpoint, and <see cref="FailoverProbe"/> through any endpoint of the cluster.
+/// Runs one operation on a fixed schedule. <see cref="ProbeAsync"/> shows a whole probe, and a subclass supplies the request:
+/// <see cref="EndpointProbe"/> sends it through one endpoint, and <see cref="FailoverProbe"/> fails over between endpoints.
 /// </summary>
 internal abstract class ScheduledProbe(OperationState state, TickPace pace, ErrorBoundary errorBoundary, ClusterContext cluster)
 {

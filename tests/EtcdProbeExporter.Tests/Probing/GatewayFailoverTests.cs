@@ -59,7 +59,7 @@ public sealed class GatewayFailoverTests
         await prober.RefreshStatusAsync(TimeSpan.FromSeconds(30), CancellationToken.None);
         first.IsReadBlocked = second.IsReadBlocked = static _ => true;
         await new ProbeRound(prober).RunAsync(static _ => { }, CancellationToken.None);
-        foreach (var (endpoint, otherId) in prober.Endpoints.Zip([2UL, 1UL]))
+        foreach (var (endpoint, otherId) in prober.Endpoints.Select(e => e.Endpoint).Zip([2UL, 1UL]))
         {
             endpoint.Member.KindDetector.RecordResponse(connection: -1, otherId);
             endpoint.Kind.Should().Be(EndpointKind.Gateway);
