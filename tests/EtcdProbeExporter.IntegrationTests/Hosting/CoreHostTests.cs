@@ -41,6 +41,8 @@ public sealed class CoreHostTests
             "the scrape shows a successful put and a healthy, writable cluster");
         await app.StopAsync();
 
-        scrape.Should().NotContainAny("cause_info", "incident", "journal");
+        // Help texts are excluded, because that of the internal error counter lists the components of the whole application.
+        var metrics = string.Join('\n', scrape.Split('\n').Where(line => !line.StartsWith("# HELP", StringComparison.Ordinal)));
+        metrics.Should().NotContainAny("cause_info", "incident", "journal");
     }
 }
