@@ -51,7 +51,8 @@ internal abstract class ScheduledProbe(OperationState state, TickPace pace, Erro
         ProbeResult result;
         try
         {
-            // A timeout or an error from etcd is a result, not an exception. The result also holds the latency of the request.
+            // A timeout or an error from etcd is a result, not an exception. Its Duration is the latency of the request alone, which
+            // GrpcConnection.UnaryAsync measures. The time since startedAt counts only if no request was sent.
             result = await AttemptAsync(tick, cluster.Probe.Timeout, cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -71,7 +72,7 @@ internal abstract class ScheduledProbe(OperationState state, TickPace pace, Erro
             return;
         }
 
-        // The event that End publishes counts the attempt, and then counts the failure or observes the latency (see ProbeCounters).
+        // End publishes an event, for which ProbeCounters counts a failure or observes Duration in etcd_probe_duration_seconds.
         if (state.End(result, startedAt, cluster.Time.Now()) is { } recorded)
         {
             OnRecorded(recorded);

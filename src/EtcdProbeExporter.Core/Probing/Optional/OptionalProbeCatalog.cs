@@ -3,6 +3,10 @@ using EtcdProbeExporter.Configuration;
 namespace EtcdProbeExporter.Probing.Optional;
 
 /// <summary>Lists the optional probes of each endpoint. To add one, implement <see cref="IOptionalProbe"/> and list it here.</summary>
+/// <remarks>
+/// A probe whose attempts are counted like those of a put also needs a <see cref="ProbeOperation"/>, with its phase in
+/// <see cref="ProbeTimetable"/> and its failure reasons in <see cref="Metrics.ValidLabelSets"/>.
+/// </remarks>
 internal static class OptionalProbeCatalog
 {
     public static IReadOnlyList<OptionalProbeRegistration> All { get; } =

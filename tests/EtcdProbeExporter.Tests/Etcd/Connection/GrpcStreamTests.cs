@@ -46,12 +46,18 @@ public sealed class GrpcStreamTests
     [Fact]
     public async Task Stream_is_closed_when_the_server_announces_a_graceful_stop()
     {
-        using var server = new RawServer(peer => peer.Serve(id => peer.Send(
-            RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders, id, RawFrames.OkHeaders), RawFrames.GoAwayFrame((uint)id, 0))));
+        using var isOpen = new ManualResetEventSlim();
+        using var server = new RawServer(peer => peer.Serve(id =>
+        {
+            peer.Send(RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders, id, RawFrames.OkHeaders));
+            isOpen.Wait(LongTimeout);
+            peer.Send(RawFrames.GoAwayFrame((uint)id, 0));
+        }));
         using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
         using var stream = (await connection.WatchAsync(LongTimeout)).Message!;
         using var deadline = new CancellationTokenSource(LongTimeout);
 
+        isOpen.Set();
         var end = await stream.ReadAsync(deadline.Token);
 
         FailureReasons.Classify(end.Failure!).Should().Be(FailureReason.Unavailable);
