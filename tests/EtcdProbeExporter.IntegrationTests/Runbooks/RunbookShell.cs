@@ -33,7 +33,7 @@ internal sealed class RunbookShell : IDisposable
     /// <summary>The valid arguments of each stubbed program, according to its help or man page.</summary>
     private static readonly Dictionary<string, string> StubUsages = new(StringComparer.Ordinal)
     {
-        ["crictl"] = @"ps -a --name \S+ -q|ps -q --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop \w+",
+        ["crictl"] = @"ps -a --name \S+ -q|ps -q --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop (--timeout \d+ )?\w+",
         ["dmesg"] = "-T", // Only root may read the kernel log.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+ \d+",
@@ -50,7 +50,7 @@ internal sealed class RunbookShell : IDisposable
         ["mtr"] = @"-rwc \d+ \S+",
         ["mv"] = @"-n /\S+ /\S+",
         ["oc"] = @"get clusteroperator etcd -o wide|-n [\w-]+ (rsh -c etcdctl etcd-\S+ bash"
-            + @"|logs (etcd-\S+ -c etcd|deployment/\S+) (--since \d+m|--previous))",
+            + @"|logs -l \S+|logs (etcd-\S+ -c etcd|deployment/\S+) (--since \d+m|--previous))",
         ["ping"] = @"-M do -s \d+ -c \d+ \S+",
         ["systemctl"] = @"(start|stop|restart) [\w-]+",
 
