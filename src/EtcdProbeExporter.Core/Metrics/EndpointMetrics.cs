@@ -204,10 +204,3 @@ internal readonly record struct EvaluatedEndpoint(ClusterState Cluster, Endpoint
 {
     public EndpointSnapshot Probes => Endpoint.Probes;
 }
-
-/// <summary>Pairs the latest snapshot of an endpoint with the prober that knows what is in flight now.</summary>
-internal readonly record struct LiveEndpoint(EndpointSnapshot Probes, ClusterProber? Prober)
-{
-    public TimeSpan GetInFlightDuration(OperationSnapshot operation) =>
-        Prober?.FindOperation(Probes.Address, operation.Operation)?.GetInFlightDuration() ?? operation.InFlightDuration;
-}
