@@ -10,12 +10,6 @@ internal static class CpuLimit
     /// <summary>The scheduling period, which is also the default of Linux and Kubernetes.</summary>
     private const int PeriodMicroseconds = 100_000;
 
-    /// <summary>Reading from a pipe that has no data waits without starting a process, which would take longer than the wait.</summary>
-    private const string DutyCycleScript = """
-        exec 3<> <(:)
-        while kill -STOP $0; do read -t $1 -u 3; kill -CONT $0; read -t $2 -u 3; done
-        """;
-
     /// <summary>Limits the process until the result is disposed. Uses cgroup v1 if it is writable, and a duty cycle otherwise.</summary>
     public static async Task<IAsyncDisposable> StartAsync(int processId, int millicores) =>
         await TryStartCgroupAsync(processId, millicores) ?? StartDutyCycle(processId, millicores);
@@ -23,10 +17,9 @@ internal static class CpuLimit
     /// <summary>Alternates SIGSTOP and SIGCONT until the result is disposed. This needs no privileges.</summary>
     public static IAsyncDisposable StartDutyCycle(int processId, int millicores)
     {
-        var running = PeriodMicroseconds / 1e6 * millicores / 1000;
-        var stopped = (PeriodMicroseconds / 1e6) - running;
-        return new DutyCycle(
-            processId, RunningProcess.Start("bash", ["-c", DutyCycleScript, Format(processId), Format(stopped), Format(running)]));
+        var period = TimeSpan.FromMicroseconds(PeriodMicroseconds);
+        var running = period * millicores / 1000;
+        return new DutyCycle(period - running, running, [processId]);
     }
 
     private static async Task<IAsyncDisposable?> TryStartCgroupAsync(int processId, int millicores)
@@ -53,7 +46,7 @@ internal static class CpuLimit
         }
     }
 
-    private static string Format(double number) => number.ToString("0.######", CultureInfo.InvariantCulture);
+    private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     private sealed class Cgroup(string parent, string directory) : IAsyncDisposable
     {
@@ -90,21 +83,6 @@ internal static class CpuLimit
             catch (IOException)
             {
                 return false; // The process is exiting. It cannot be moved, and keeps the cgroup busy until it is gone.
-            }
-        }
-    }
-
-    private sealed class DutyCycle(int processId, RunningProcess loop) : IAsyncDisposable
-    {
-        private bool _isDisposed;
-
-        public async ValueTask DisposeAsync()
-        {
-            if (!_isDisposed)
-            {
-                _isDisposed = true;
-                await loop.DisposeAsync();
-                await RunningProcess.RunAsync("bash", ["-c", "kill -CONT $0 || true", Format(processId)]); // It may have exited.
             }
         }
     }

@@ -72,26 +72,12 @@ public sealed class AlertingTests(ITestOutputHelper output)
     {
         await using var stack = await StartAsync("10s");
         var faultStartedAt = Stopwatch.GetTimestamp();
-        using var stopStalls = new CancellationTokenSource();
-        var stalls = Task.Run(async () =>
-        {
-            while (!stopStalls.IsCancellationRequested)
-            {
-                await Task.WhenAll(stack.Etcd.Members.Select(m => m.FreezeAsync()));
-                await Task.Delay(TimeSpan.FromSeconds(1.5));
-                await Task.WhenAll(stack.Etcd.Members.Select(m => m.ThawAsync()));
-                await Task.Delay(TimeSpan.FromSeconds(1.5)); // Five stalls per accelerated 5m window; the rule needs three.
-            }
-        });
-        try
-        {
-            await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdWriteLatencyBudgetBurn");
-        }
-        finally
-        {
-            await stopStalls.CancelAsync();
-            await stalls;
-        }
+
+        // A put starts within the first second of each stall, so it waits well over the 500 ms that count as slow. The accelerated rule
+        // needs a slow put every 4.5 s.
+        await using var stalls = new DutyCycle(
+            stopped: TimeSpan.FromSeconds(1.75), running: TimeSpan.FromSeconds(1), stack.Etcd.Members.Select(m => m.ProcessId));
+        await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdWriteLatencyBudgetBurn");
 
         stack.Receiver.GetDeliveredNames("pager").Should().NotContain("EtcdClusterWritesFailing")
             .And.NotContain("EtcdWriteErrorBudgetBurn");
