@@ -47,6 +47,15 @@ public sealed class RuleValuesTests
     }
 
     [Fact]
+    public async Task Selector_does_not_appear_in_the_prose_of_an_alert()
+    {
+        var cli = await CliRun.RunAsync("rules --set probe_selector=env=\"a\"");
+
+        string.Join(' ', cli.Output.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
+            .Should().Contain("Find the ordinal that etcd_probe_exporter_shard_ordinal lacks");
+    }
+
+    [Fact]
     public void Custom_labels_are_added_to_every_alert_and_every_Alertmanager_matcher_list()
     {
         var files = ShippedFiles.Generate(RuleValuesLoader.Load(["labels.team=platform"], null, null, new()))

@@ -37,7 +37,6 @@ groups:
           otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count. The range bridges
       # restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are expected.
-      ## The description repeats the first step instead of using ${do_now}, so that the metric in it gets the selector.
       - alert: EtcdProbeShardMissing
         expr: |-
           label_replace(
@@ -55,8 +54,7 @@ groups:
           summary: etcd-probe-exporter shards are missing.
           description: >-
             ${shards}: Prometheus has had no metrics from {{ $value }} shard(s) for at least ${for}, so their clusters are not monitored.
-            Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal{${probe_selector}} lacks, then start that shard or restore its scrape
-            target.
+            Do now: ${do_now}
           dashboard_url: /d/etcd-probe-overview
         first_steps:
           otherwise: "Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
