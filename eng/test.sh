@@ -33,7 +33,11 @@ stop_tree() {
   kill "$1" 2>/dev/null || true
   for child in $children; do stop_tree "$child"; done
 }
-trap 'for job in $(jobs -pr); do stop_tree "$job"; done' EXIT
+stop_jobs() {
+  local job
+  for job in $(jobs -pr); do stop_tree "$job"; done
+}
+trap stop_jobs EXIT
 
 step "building"
 export DOTNET_TieredPGO=0 # The compiler and the tests exit before profile-guided optimization pays off.
