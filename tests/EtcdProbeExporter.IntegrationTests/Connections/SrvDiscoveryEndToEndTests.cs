@@ -5,7 +5,6 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Connections;
 
 /// <summary>Tests that SRV discovery succeeds exactly when etcdctl --discovery-srv does, for various resolver configurations.</summary>
-[Trait("EachRelease", "yes")]
 public sealed class SrvDiscoveryEndToEndTests
 {
     private const string WorkingServer = "127.53.0.1";

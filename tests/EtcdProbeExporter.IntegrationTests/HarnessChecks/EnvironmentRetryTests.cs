@@ -44,8 +44,7 @@ public sealed class EnvironmentRetryTests
         (attempts, summary.Failed).Should().Be((expectedAttempts, passes ? 0 : 1));
         var result = results.Should().ContainSingle().Subject;
         (result is ITestPassed).Should().Be(passes);
-        result.Output.Should()
-            .Be(passes && attempts == 2 ? "Retried because of an election. The first attempt failed with: late\n" : "");
+        result.Output.Should().Be(attempts == 2 ? "Retried because of an election. The first attempt failed with: late\n" : "");
     }
 
     [EtcdTheory("pgrep")]

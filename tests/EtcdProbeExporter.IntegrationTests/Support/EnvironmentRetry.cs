@@ -24,8 +24,14 @@ internal static class EnvironmentRetry
             var note = $"{Marker}{evidence.First()}. The first attempt failed with: {failure.Messages[0]}\n";
             attempt.Messages.Clear();
             summary = await runTest(attempt);
-            Forward(message => message is ITestPassed passed
-                ? new TestPassed(passed.Test, passed.ExecutionTime, note + passed.Output) : message);
+            Forward(message => message switch
+            {
+                ITestPassed passed => new TestPassed(passed.Test, passed.ExecutionTime, note + passed.Output),
+                ITestFailed failed => new TestFailed(
+                    failed.Test, failed.ExecutionTime, note + failed.Output,
+                    failed.ExceptionTypes, failed.Messages, failed.StackTraces, failed.ExceptionParentIndices),
+                _ => message,
+            });
         }
         else
         {
