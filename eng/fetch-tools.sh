@@ -47,7 +47,8 @@ CONF
   (cd "$apt/download" && apt-get -qq -c "$apt/apt.conf" download "$2/$1" && mv ./*.deb "$3")
 }
 
-# obtain SOURCE SHA256 URL FILE: downloads and verifies a file. Returns an error if the file is unavailable.
+# obtain SOURCE SHA256 URL FILE: downloads and verifies a file. Returns an error if the file is unavailable, and clears
+# $pin if it substitutes another version.
 obtain() {
   local source=$1 expected=$2 url=$3 file=$4 name=${3##*/}
   case $source in
@@ -61,6 +62,7 @@ obtain() {
         [ -f "$file.current" ] || return
         mv "$file.current" "$file"
         warn "$name is unavailable; using version $(dpkg-deb --field "$file" Version) from $source, verified by Debian's signature"
+        pin='' # The next run tries the pinned package again.
         return 0
       fi ;;
   esac

@@ -24,7 +24,7 @@ is_provided() { [[ " ${provided[*]} " == *" $1 "* ]]; }
 # The simulated nodes of the runbook tests use the user and the configuration file of the system's etcd package.
 packages=(etcd-server:etcd etcd-client:etcdctl prometheus:prometheus prometheus-alertmanager:amtool strace:strace iproute2:ip
   nftables:nft faketime:faketime procps:pkill util-linux:setsid curl:curl ca-certificates:update-ca-certificates unzip:unzip zstd:zstd)
-required=(etcd-3.4 etcd-3.5 etcd-3.5-root promtool-new)
+required=(etcd-3.4 etcd-3.5 etcd-3.5-root promtool-old promtool-new)
 optional=(helm kubectl)
 
 all=${TEST_ALL:-}

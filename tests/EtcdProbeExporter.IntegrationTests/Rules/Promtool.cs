@@ -6,10 +6,10 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// <summary>Runs the rule tests in rules/tests with promtool.</summary>
 internal static class Promtool
 {
-    /// <summary>The distribution's promtool, which is the oldest supported release.</summary>
-    public const string Oldest = "promtool";
+    /// <summary>The promtool of the oldest supported Prometheus, as pinned in eng/tools.txt.</summary>
+    public static string Oldest => Path.Combine(Repository.Root, "artifacts/promtool-old/usr/bin/promtool");
 
-    /// <summary>The promtool that eng/install-test-tools.sh unpacks.</summary>
+    /// <summary>The promtool of Prometheus 3, as pinned in eng/tools.txt.</summary>
     public static string Newest => Path.Combine(Repository.Root, "artifacts/promtool-new/usr/bin/promtool");
 
     public static string TestsDirectory => Path.Combine(Repository.Root, "rules", "tests");
