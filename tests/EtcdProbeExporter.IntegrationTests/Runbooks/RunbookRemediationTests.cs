@@ -28,7 +28,12 @@ public sealed partial class RunbookRemediationTests
             .And.Contain("\"dbSizeInUse\":").And.EndWith("400 kB in 2 keys: /app/\n0 kB in 1 keys: known\n");
 
         // Without free pages, the size in use stays near the file size until some writes after the compaction.
-        await cluster.EtcdctlAsync(node, $"defrag --endpoints {string.Join(',', cluster.Nodes.Take(3).Select(n => n.Endpoint))}");
+        // As in the runbook, each command has one endpoint. A member can reject an auth token that another one has just issued.
+        foreach (var voter in cluster.Nodes.Take(3))
+        {
+            await cluster.EtcdctlAsync(node, $"defrag --endpoints {voter.Endpoint}");
+        }
+
         var output = await cluster.PasteAsync(node, Compact, Defragment).SucceedsAsync();
 
         DefragmentedMemberRegex().Matches(output).Select(m => m.Groups[1].Value).Should().HaveCount(3, output).And.OnlyHaveUniqueItems()
