@@ -9,8 +9,9 @@ internal sealed class DutyCycle : IAsyncDisposable
 {
     /// <summary>Reading from a pipe that has no data waits without starting a process, which could take longer than the wait.</summary>
     private const string Script = """
+        stopped=$1 running=$2 pids=${@:3}
         exec 3<> <(:)
-        while kill -STOP ${@:2}; do read -t $0 -u 3; kill -CONT ${@:2}; read -t $1 -u 3; done
+        while kill -STOP $pids; do read -t $stopped -u 3; kill -CONT $pids; read -t $running -u 3; done
         """;
 
     private readonly string[] _processIds;
@@ -23,7 +24,7 @@ internal sealed class DutyCycle : IAsyncDisposable
     public DutyCycle(TimeSpan stopped, TimeSpan running, IEnumerable<int> processIds)
     {
         _processIds = [.. processIds.Select(id => id.ToString(CultureInfo.InvariantCulture))];
-        _loop = RunningProcess.Start("bash", ["-c", Script, Format(stopped), Format(running), .. _processIds]);
+        _loop = RunningProcess.Start("bash", ["-c", Script, "bash", Format(stopped), Format(running), .. _processIds]);
     }
 
     public async ValueTask DisposeAsync()
@@ -32,7 +33,7 @@ internal sealed class DutyCycle : IAsyncDisposable
         {
             _isDisposed = true;
             await _loop.DisposeAsync();
-            await RunningProcess.RunAsync("bash", ["-c", "kill -CONT $0 $@ || true", .. _processIds]); // They may have exited.
+            await RunningProcess.RunAsync("bash", ["-c", "kill -CONT $@ || true", "bash", .. _processIds]); // They may have exited.
         }
     }
 

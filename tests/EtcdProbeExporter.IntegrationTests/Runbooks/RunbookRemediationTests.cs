@@ -28,7 +28,7 @@ public sealed partial class RunbookRemediationTests
             .And.Contain("\"dbSizeInUse\":").And.EndWith("400 kB in 2 keys: /app/\n0 kB in 1 keys: known\n");
 
         // Without free pages, the size in use stays near the file size until some writes after the compaction.
-        // As in the runbook, each command has one endpoint. A member can reject an auth token that another one has just issued.
+        // As in the runbook, each command has one endpoint. With several, etcdctl can fail with "invalid auth token".
         foreach (var voter in cluster.Nodes.Take(3))
         {
             await cluster.EtcdctlAsync(node, $"defrag --endpoints {voter.Endpoint}");

@@ -47,7 +47,7 @@ public sealed class RuleValuesTests
     }
 
     [Fact]
-    public async Task Selector_does_not_appear_in_the_prose_of_an_alert()
+    public async Task Shard_alert_names_its_metric_without_the_selector()
     {
         var cli = await CliRun.RunAsync("rules --set probe_selector=env=\"a\"");
 
