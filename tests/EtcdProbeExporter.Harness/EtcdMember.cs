@@ -31,6 +31,9 @@ internal sealed class EtcdMember(
     /// <summary>The open file limit for the next start, or null to inherit it. etcd derives its connection limit at startup.</summary>
     public int? OpenFileLimit { get; set; }
 
+    /// <summary>The disk for the next start, or null to leave fdatasync as fast as the data directory is.</summary>
+    public SimulatedDisk? Disk { get; set; }
+
     /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint => string.Create(CultureInfo.InvariantCulture, $"{Host}:{clientPort}");
 
@@ -59,11 +62,12 @@ internal sealed class EtcdMember(
     // etcd 3.4 refuses to start on arm64 unless ETCD_UNSUPPORTED_ARCH is set.
     public void Start(IReadOnlyDictionary<string, string>? environment = null)
     {
-        // Both wrappers call exec, so the process ID is that of etcd.
+        // All wrappers call exec, so the process ID is that of etcd.
         string[] command =
         [
             .. Namespace is null ? (string[])[] : [Tools.Find("ip")!, "netns", "exec", Namespace],
             .. OpenFileLimit is { } limit ? ["prlimit", FormattableString.Invariant($"--nofile={limit}")] : (string[])[],
+            .. Disk?.Command ?? [],
             Release.Etcd, .. arguments, .. ExtraArguments,
         ];
         _process = RunningProcess.Start(

@@ -1,16 +1,30 @@
 using EtcdProbeExporter.Recorder;
+using EtcdProbeExporter.Recorder.Diagnoses;
 
-if (args.Except(Scenarios.All.Select(scenario => scenario.Name)).ToList() is [_, ..] unknown)
+var (mode, names) = args is ["--diagnosis" or "--replay", ..] ? (args[0], args[1..]) : ("", args);
+List<string> known = [.. mode == "" ? Scenarios.All.Select(s => s.Name) : DiagnosisRecorder.Scenarios.Select(s => s.Name)];
+if (names.Except(known).ToList() is [_, ..] unknown)
 {
-    await Console.Error.WriteLineAsync(
-        $"unknown scenario {string.Join(", ", unknown)}; choose from: {string.Join(' ', Scenarios.All.Select(scenario => scenario.Name))}");
+    await Console.Error.WriteLineAsync($"unknown scenario {string.Join(", ", unknown)}; choose from: {string.Join(' ', known)}");
     return 2;
+}
+
+var selected = names.Length == 0 ? known : [.. names];
+if (mode == "--replay")
+{
+    selected.ForEach(name => Console.WriteLine($"=== {name}\n{Transcript.Replay(InputRecording.Load(name))}"));
+    return 0;
+}
+
+if (mode == "--diagnosis")
+{
+    return await DiagnosisRecorder.RecordAsync(selected.Select(name => DiagnosisRecorder.Scenarios.Single(s => s.Name == name))) ? 0 : 1;
 }
 
 // A scenario mostly waits, but CPU contention would add faults of its own.
 var options = new ParallelOptions { MaxDegreeOfParallelism = 3 * Environment.ProcessorCount };
-var selected = Scenarios.All.Where(scenario => args.Length == 0 || args.Contains(scenario.Name));
-await Parallel.ForEachAsync(selected.OrderByDescending(scenario => scenario.Duration), options, async (scenario, _) =>
+var scenarios = Scenarios.All.Where(scenario => selected.Contains(scenario.Name));
+await Parallel.ForEachAsync(scenarios.OrderByDescending(scenario => scenario.Duration), options, async (scenario, _) =>
 {
     (await ScenarioRun.RecordAsync(scenario)).Save(scenario.Name);
     Console.WriteLine($"recorded {scenario.Name}");

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Monitoring;
 /// <remarks>
 /// <see cref="SamplingPolicy"/> decides when a member is due, and a relayed scrape counts as a sample. All clusters share one budget. A
 /// sample that a diagnosis waits for reserves its turn at once. The others first queue for their part of the budget. Only
-/// <see cref="SampleAsync"/> may run concurrently with an evaluation.
+/// <see cref="SampleAsync"/> and <see cref="Record"/> may run concurrently with an evaluation.
 /// </remarks>
 internal sealed class MemberMetricsSampler(ClusterContext cluster)
 {
@@ -109,6 +109,12 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     public async Task SampleAsync(EndpointSnapshot endpoint, CancellationToken cancellationToken)
     {
         var (sample, error) = await MetricLineReader.FetchSampleAsync(cluster, endpoint.Address, cancellationToken);
+        Record(endpoint, sample, error);
+    }
+
+    /// <summary>Adds the outcome of a fetch to the endpoint's history.</summary>
+    public void Record(EndpointSnapshot endpoint, MemberMetricsSample? sample, MemberMetricsError? error)
+    {
         if (sample is not null)
         {
             cluster.MemberMetrics.Add(endpoint.Address.Label, sample with { Status = endpoint.IsSingleMember ? endpoint.Status : null });

@@ -54,6 +54,11 @@ internal sealed class TrialCluster : IAsyncDisposable
                 await cluster.MountSmallDiskAsync(cluster._members[0]);
             }
 
+            foreach (var member in cluster._members.Where(_ => plan.HasSimulatedDisks))
+            {
+                member.Disk = await SimulatedDisk.CreateAsync(Path.Combine(cluster.DataDirectory, member.Name + ".latency"));
+            }
+
             cluster._members.ForEach(m => m.Start());
             await cluster.RetryEtcdctlAsync(["endpoint", "health"]);
             if (plan.Security == SecurityMode.Auth)

@@ -42,6 +42,9 @@ internal sealed partial class TrialFixture : IAsyncDisposable
 
     public FaultContext Context { get; }
 
+    /// <summary>The path of the exporter's configuration file.</summary>
+    public string ConfigurationPath => _configuration.Path;
+
     /// <summary>The faults that could not be injected, with the reasons.</summary>
     public IReadOnlyList<string> SkippedFaults => _skippedFaults;
 

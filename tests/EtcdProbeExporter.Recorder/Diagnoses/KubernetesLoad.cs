@@ -1,0 +1,114 @@
+using System.Collections.Concurrent;
+using Etcdserverpb;
+using EtcdProbeExporter.Harness;
+using Google.Protobuf;
+using Grpc.Core;
+using Grpc.Net.Client;
+
+namespace EtcdProbeExporter.Recorder.Diagnoses;
+
+/// <summary>
+/// Sends the requests of a small Kubernetes cluster until it is disposed: transactions, gets, lists, lease grants and a watch on each
+/// member. Requests are sent at a fixed rate, whether or not earlier ones have completed.
+/// </summary>
+internal sealed class KubernetesLoad : IAsyncDisposable
+{
+    private const int ObjectCount = 200;
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Dictionary<EtcdMember, GrpcChannel> _channels;
+    private readonly ConcurrentBag<Task> _loops = [];
+
+    public KubernetesLoad(IEnumerable<EtcdMember> members) =>
+        _channels = members.ToDictionary(member => member, member => GrpcChannel.ForAddress(
+            $"http://{member.Endpoint}", new GrpcChannelOptions { MaxReceiveMessageSize = null, MaxReconnectBackoff = TimeSpan.FromSeconds(1) }));
+
+    /// <summary>Adds the steady load. With the trial's own client, the cluster commits about 55 writes per second.</summary>
+    public void Start()
+    {
+        foreach (var (member, channel) in _channels)
+        {
+            var (kv, lease) = (new KV.KVClient(channel), new Lease.LeaseClient(channel));
+            Repeat(perSecond: 13, options => kv.TxnAsync(CreateUpdate(Random.Shared.Next(ObjectCount)), options).ResponseAsync);
+            Repeat(perSecond: 5, options => kv.RangeAsync(new() { Key = GetKey(Random.Shared.Next(ObjectCount)) }, options).ResponseAsync);
+            Repeat(perSecond: 0.2, options => lease.LeaseGrantAsync(new() { TTL = 15 }, options).ResponseAsync);
+            AddLists(member, perSecond: 0.2);
+            _loops.Add(WatchAsync(channel));
+        }
+    }
+
+    public async Task CreateObjectsAsync()
+    {
+        var kv = new KV.KVClient(_channels.Values.First());
+        await Task.WhenAll(Enumerable.Range(0, ObjectCount).Select(i => kv.TxnAsync(CreateUpdate(i)).ResponseAsync));
+    }
+
+    /// <summary>Adds lists of all objects, which are about 400 kB each.</summary>
+    public void AddLists(EtcdMember member, double perSecond) =>
+        Repeat(perSecond, options => new KV.KVClient(_channels[member]).RangeAsync(CreateRange("/registry/"), options).ResponseAsync);
+
+    /// <summary>Reads everything under a prefix once.</summary>
+    public Task ListAsync(EtcdMember member, string prefix) => new KV.KVClient(_channels[member]).RangeAsync(CreateRange(prefix)).ResponseAsync;
+
+    public async Task CompactAsync()
+    {
+        var kv = new KV.KVClient(_channels.Values.First());
+        var response = await kv.RangeAsync(new RangeRequest { Key = GetKey(0) });
+        await kv.CompactAsync(new CompactionRequest { Revision = response.Header.Revision });
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await Task.WhenAll(_loops);
+        _channels.Values.ToList().ForEach(channel => channel.Dispose());
+        _stop.Dispose();
+    }
+
+    private static ByteString GetKey(int index) => ByteString.CopyFromUtf8(FormattableString.Invariant($"/registry/pods/{index}"));
+
+    private static RangeRequest CreateRange(string prefix) =>
+        new() { Key = ByteString.CopyFromUtf8(prefix), RangeEnd = ByteString.CopyFromUtf8(prefix + "\x7f") };
+
+    private static TxnRequest CreateUpdate(int index) =>
+        new() { Success = { new RequestOp { RequestPut = new() { Key = GetKey(index), Value = ByteString.CopyFrom(new byte[2000]) } } } };
+
+    private static async Task IgnoreFailureAsync(Task request)
+    {
+        try
+        {
+            await request;
+        }
+        catch (Exception e) when (e is RpcException or OperationCanceledException or ObjectDisposedException)
+        {
+            // The scenario makes requests fail, or the load is stopping.
+        }
+    }
+
+    private void Repeat(double perSecond, Func<CallOptions, Task> send) => _loops.Add(IgnoreFailureAsync(Task.Run(async () =>
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1 / perSecond));
+        while (await timer.WaitForNextTickAsync(_stop.Token))
+        {
+            _ = IgnoreFailureAsync(send(new CallOptions(deadline: DateTime.UtcNow + RequestTimeout)));
+        }
+    })));
+
+    private Task WatchAsync(GrpcChannel channel) => IgnoreFailureAsync(Task.Run(async () =>
+    {
+        var range = CreateRange("/registry/");
+        while (true)
+        {
+            await IgnoreFailureAsync(ReadEventsAsync());
+            await Task.Delay(TimeSpan.FromSeconds(1), _stop.Token);
+        }
+
+        async Task ReadEventsAsync()
+        {
+            using var call = new Watch.WatchClient(channel).Watch(cancellationToken: _stop.Token);
+            await call.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = range.Key, RangeEnd = range.RangeEnd } });
+            await call.ResponseStream.ReadAllAsync().CountAsync();
+        }
+    }));
+}
