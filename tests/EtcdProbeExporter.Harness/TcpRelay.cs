@@ -108,7 +108,9 @@ internal sealed class TcpRelay : IAsyncDisposable
             return;
         }
 
-        using var member = new TcpClient();
+        // Nagle's algorithm would add 40 ms to some exchanges.
+        using var member = new TcpClient { NoDelay = true };
+        accepted.NoDelay = true;
         using var connectionLifetime = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {

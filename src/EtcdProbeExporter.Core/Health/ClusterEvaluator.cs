@@ -75,6 +75,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         {
             LeaderSince = view.Leader is null ? null : _leadership.LastLeader?.Since,
             PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
+            IsLeaderTermUnknown = view.Leader is not null && _leadership.LeaderTerm is null,
             RecentElections = _leadership.RecentElections,
             Violations = _violations,
             PreviousClusterId = _previousClusterId,

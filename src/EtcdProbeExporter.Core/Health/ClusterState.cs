@@ -30,6 +30,12 @@ internal sealed record ClusterState(
     /// </summary>
     public LeaderClaim? PreviousLeader { get; init; }
 
+    /// <summary>Whether the members still report the term of an earlier leader. See <see cref="LeadershipTracker.LeaderTerm"/>.</summary>
+    public bool IsLeaderTermUnknown { get; init; }
+
+    /// <summary>The term to show next to the leader, or null if it is unknown. Without a leader, it is the highest reported term.</summary>
+    public ulong? Term => IsLeaderTermUnknown ? null : View.Leader?.Term ?? View.MaxTerm;
+
     /// <summary>When the term increased in the last 15 minutes, oldest first, with one entry for each election.</summary>
     public IReadOnlyList<Instant> RecentElections { get; init; } = [];
 

@@ -21,7 +21,7 @@ internal sealed record RestartHistory
     public static readonly TimeSpan QuietPeriod = TimeSpan.FromMinutes(6);
 
     /// <summary>An operator may restart a member twice in a row, for example to roll back a change.</summary>
-    private const int MinRepeatedExits = 3;
+    public const int MinRepeatedExits = 3;
 
     /// <summary>The number of observed exits. The real number can be higher.</summary>
     public int Exits { get; private init; }

@@ -88,8 +88,9 @@ internal static class ClusterMetrics
             c => FromBoolean(GetView(c)?.HasLeader))
         .Gauge(
             "etcd_probe_cluster_raft_term",
-            "Highest raft term reported by any member. Absent if no member responds.",
-            c => GetView(c)?.MaxTerm)
+            "Raft term of the leader, or the highest term that any member reports while no leader is known. "
+                + "Absent if no member responds, and after an election until a member has applied an entry of the new term.",
+            c => GetView(c) is null ? null : c.Term)
         .Counter(
             "etcd_probe_cluster_leader_changes_total",
             "Total number of observed changes of the leader that a quorum agrees on. Reelection of the same leader is not counted.",

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Monitoring;
@@ -46,7 +47,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         var reporter = PeerTrafficSamples.FindReporter(state.Endpoints);
         foreach (var endpoint in state.Endpoints)
         {
-            var (target, history) = (UpdateTarget(endpoint, now), cluster.MemberMetrics.Get(endpoint.Label));
+            var (target, history) = (UpdateTarget(endpoint, state.View, now), cluster.MemberMetrics.Get(endpoint.Label));
             if (!(history.LastRequestedAt >= target.LastFetchAt) && now - target.LastFetchAt < MetricLineReader.FetchTimeout)
             {
                 continue; // The previous fetch is still running.
@@ -82,7 +83,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         return
         [
             .. from endpoint in state.Endpoints
-               let target = UpdateTarget(endpoint, now)
+               let target = UpdateTarget(endpoint, state.View, now)
                let history = cluster.MemberMetrics.Get(endpoint.Label)
                where SamplingPolicy.IsDueForStall(target.Context, history, now)
                    || (target.Context.IsUnresponsive
@@ -128,10 +129,10 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     /// <summary>Returns the endpoint with its figures, and with the samples that are evidence about its current situation.</summary>
     public EndpointSnapshot Attach(EndpointSnapshot endpoint, Instant now)
     {
-        var history = cluster.MemberMetrics.Get(endpoint.Address.Label);
         var target = _targets.GetValueOrDefault(endpoint.Address.Label);
+        var history = cluster.MemberMetrics.Get(endpoint.Address.Label).Verify(endpoint.Status?.MemberId ?? target?.MemberId);
         var context = target?.Context ?? SamplingContext.None;
-        var (summary, error) = endpoint.IsSingleMember ? GetSummary(endpoint, history, target?.IsDown == true, now) : default;
+        var (summary, error) = endpoint.IsSingleMember ? GetSummary(history, target?.IsDown == true, now) : default;
         return endpoint with
         {
             Metrics = summary,
@@ -158,14 +159,8 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         || endpoint.Probes.SlowPuts.DelayedCount > 0;
 
     private static (MemberMetricsSummary? Summary, MemberMetricsError? Error) GetSummary(
-        EndpointSnapshot endpoint, MemberMetricsHistory history, bool isDown, Instant now)
+        MemberMetricsHistory history, bool isDown, Instant now)
     {
-        if (history.Latest is { MemberId: { } id } latest && endpoint.Status?.MemberId is { } expected && id != expected)
-        {
-            // A sample that was checked against a Status predates a replacement of the member, and the next sample corrects it.
-            return (null, latest.Status is null ? MemberMetricsError.ForOtherMember(latest) : history.Error);
-        }
-
         if (history.Summary is not { } summary || now - summary.SampledAt > (isDown ? FailureGracePeriod : SummaryLifetime))
         {
             return (null, history.Error);
@@ -180,11 +175,11 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         // A very slow disk delays the metrics too, and its figures remain for that long. They no longer show that fsyncs complete.
         // A member that is out of open files accepts no connection for its metrics either, so its limits are kept.
         return history.Error is not { IsTimeout: true } ? (null, history.Error)
-            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99 ? (summary with { TimeSinceFsync = null }, null)
+            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99 ? (summary with { TimeSinceFsync = null, TimeSinceCommit = null }, null)
             : (summary.GetLimits(), history.Error);
     }
 
-    private Target UpdateTarget(EndpointHealth endpoint, Instant now)
+    private Target UpdateTarget(EndpointHealth endpoint, ClusterView view, Instant now)
     {
         if (!_targets.TryGetValue(endpoint.Label, out var target))
         {
@@ -193,6 +188,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
 
         target.Context = target.Context.Update(endpoint, now);
         target.IsDown = !endpoint.IsResponding;
+        target.MemberId = view.MemberList?.FirstOrDefault(endpoint.PointsTo)?.Id;
         return target;
     }
 
@@ -211,6 +207,9 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         public SamplingContext Context { get; set; } = SamplingContext.None;
 
         public bool IsDown { get; set; }
+
+        /// <summary>The listed member that last responded at the endpoint or advertises it. Null once that member is removed.</summary>
+        public ulong? MemberId { get; set; }
 
         public Instant? LastFetchAt { get; private set; }
 

@@ -36,7 +36,7 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
         }
 
         LogSplitBrainChange(state.SplitBrain);
-        LogLeaderChange(state.View);
+        LogLeaderChange(state);
         foreach (var endpoint in state.Probes.Endpoints)
         {
             if (!_warnedLoopbackEndpoints.Contains(endpoint.Address.Label)
@@ -96,8 +96,9 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
         }
     }
 
-    private void LogLeaderChange(ClusterView view)
+    private void LogLeaderChange(ClusterState state)
     {
+        var view = state.View;
         if (view.Leader?.MemberId == _leader || view.Members.Count == 0 || view.HasLeader is null)
         {
             return;
@@ -106,7 +107,7 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
         _leader = view.Leader?.MemberId;
         if (view.Leader is { } leader)
         {
-            Log.LeaderChanged(_healthLogger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, leader.Term);
+            Log.LeaderChanged(_healthLogger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, state.Term);
         }
         else
         {
@@ -123,7 +124,7 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
         public static partial void SplitBrainCleared(ILogger logger, string cluster);
 
         [LoggerMessage(108, LogLevel.Information, "leader changed")]
-        public static partial void LeaderChanged(ILogger logger, string leader, string memberId, string cluster, ulong term);
+        public static partial void LeaderChanged(ILogger logger, string leader, string memberId, string cluster, ulong? term);
 
         [LoggerMessage(109, LogLevel.Warning, "cluster has no leader")]
         public static partial void NoLeader(ILogger logger, string cluster);

@@ -70,7 +70,7 @@ internal sealed partial class EndpointContext : IDisposable
 
     /// <summary>The estimated network latency of a put through this endpoint.</summary>
     public TimeSpan BaselineLatency => NetworkBaseline.Estimate(
-        FindOperation(ProbeOperation.Get)?.MinLatency ?? TimeSpan.Zero, MemberList.MinRoundTrip, Cluster.MemberMetrics);
+        FindOperation(ProbeOperation.Get)?.MinLatency ?? TimeSpan.Zero, MemberList.MinRoundTrip, Status, Cluster.MemberMetrics);
 
     /// <summary>The age at which an in-flight call is considered slow.</summary>
     public TimeSpan SlowCallThreshold => (Cluster.Probe.Timeout / 4).AtMost(MaxSlowCallThreshold);

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Probing;
@@ -13,28 +14,40 @@ internal static class NetworkBaseline
     private static readonly TimeSpan SlowResponseTime = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// Returns the latency of the fastest recent linearizable read, which takes the same path as a put and writes nothing. A read does wait
-    /// for a running backend commit (etcd server/storage/backend/batch_tx.go locks the read transaction) and for CPU. If a member's metrics
-    /// show such delays, the result is therefore limited to the round-trip times, which need no disk. They are not used otherwise, because
-    /// etcd smooths the peer RTT starting from zero, so it is too low for about a minute after a start.
+    /// Returns the latency of the fastest recent linearizable read, which takes the same path as a put and writes nothing. The members'
+    /// round-trip times correct it in both directions. The read may predate the current leader, which can be farther away. It also waits
+    /// for a running backend commit (etcd server/storage/backend/batch_tx.go locks the read transaction) and for CPU.
     /// </summary>
     /// <param name="clientRoundTrip">The round-trip time between the exporter and the member, or null if it is unknown.</param>
-    public static TimeSpan Estimate(TimeSpan fastestRead, TimeSpan? clientRoundTrip, MemberMetricsStore members)
+    /// <param name="status">The member's latest status, or null if it is unknown.</param>
+    public static TimeSpan Estimate(TimeSpan fastestRead, TimeSpan? clientRoundTrip, MemberStatus? status, MemberMetricsStore members)
     {
-        // The first test spares most puts the rest.
-        if (clientRoundTrip is not { } client || fastestRead - client < SlowDiskLatency)
+        if (clientRoundTrip is not { } client)
         {
             return fastestRead;
         }
 
         var summaries = members.Summaries.ToList();
-        if (!summaries.Exists(DelaysReads))
+        var baseline = fastestRead.AtLeast(client + GetPeerDelay(status, summaries));
+        if (baseline - client < SlowDiskLatency || !summaries.Exists(DelaysReads))
         {
-            return fastestRead;
+            return baseline;
         }
 
-        var peer = summaries.Max(member => member.UsualPeerRoundTrip) ?? TimeSpan.Zero;
-        return fastestRead.AtMost(client + (2 * peer));
+        var farthest = summaries.SelectMany(member => member.PeerRoundTrips).Select(peer => peer.Usual).DefaultIfEmpty().Max();
+        return baseline.AtMost(client + (2 * farthest));
+    }
+
+    /// <summary>Returns the distance from the member to the leader, plus that from the leader to a quorum. It is zero if unknown.</summary>
+    private static TimeSpan GetPeerDelay(MemberStatus? status, List<MemberMetricsSummary> members)
+    {
+        if (status is null || members.Find(member => member.MemberId == status.Leader)?.PeerRoundTrips is not { Count: > 0 } peers)
+        {
+            return TimeSpan.Zero;
+        }
+
+        var toLeader = peers.FirstOrDefault(peer => peer.PeerId == status.MemberId)?.GetDistance() ?? TimeSpan.Zero;
+        return toLeader + peers.Select(peer => peer.GetDistance()).Order().ElementAt((peers.Count - 1) / 2);
     }
 
     private static bool DelaysReads(MemberMetricsSummary member) => member.BackendCommit?.Mean >= SlowDiskLatency

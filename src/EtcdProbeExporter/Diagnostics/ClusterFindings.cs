@@ -40,7 +40,7 @@ internal static class ClusterFindings
             .. CheckMembership(view), .. CheckUnprobed(state), .. CheckElections(state),
             .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
             .. CheckCredentials(state),
-            .. CheckBackups(state), .. CheckThrottling(state),
+            .. CheckBackups(state), .. CheckThrottling(state), .. DistantLeaderFinding.Evaluate(state),
         ];
     }
 
@@ -183,7 +183,7 @@ internal static class ClusterFindings
         {
             // The member has no name until it starts, so only its peer URL tells an operator which node it is.
             yield return CreateFinding(
-                LatentCauses.NeverStarted,
+                member.IsLearner ? LatentCauses.LearnerNeverStarted : LatentCauses.NeverStarted,
                 $"{(member.IsLearner ? "learner" : "member")} {MemberNames.Format(member.Id, view.MemberList)} was added but has never started",
                 member.PeerUrls.Count > 0 ? $"peer URL {string.Join(", ", member.PeerUrls)}" : "");
         }

@@ -33,14 +33,15 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
     public static Diagnosis Diagnose(ClusterState state, DisruptionMemory memory, params IReadOnlyList<Finding> exporterFindings)
     {
-        var observed = ClusterFindings.Evaluate(state)
+        var found = ClusterFindings.Evaluate(state)
             .Concat(MemberMetricsFindings.Evaluate(state))
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
             .Concat(exporterFindings)
             .Select(finding => EndpointCauses.Refine(finding, state, memory, exporterFindings))
             .ToList();
+        var (ages, observed) = memory.Ages.Update(state, found);
         var gate = DisruptionGate.Evaluate(memory, state, observed);
-        var (degradation, explained) = memory.Degradation.Update(state, observed, new DegradationTiming(memory.Interval));
+        var (degradation, explained) = memory.Degradation.Update(state, observed, new DegradationTiming(memory.Interval, memory.Timeout));
         var findings = explained
             .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate) })
             .OrderBy(f => f.Level).ThenBy(GetImpactRank)
@@ -53,13 +54,17 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         return new Diagnosis(state, findings, urgent?.Step)
         {
             MostUrgent = urgent,
-            Memory = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state) with { Degradation = degradation },
+            Memory = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state) with { Ages = ages, Degradation = degradation },
         };
     }
 
-    /// <summary>Returns the most severe fault of the endpoint, or null. The fault of its state precedes a degradation.</summary>
+    /// <summary>
+    /// Returns the most severe fault of the endpoint, or null. The fault of its state precedes a degradation, and counts even while it is
+    /// only a notice.
+    /// </summary>
     public Finding? FindFault(EndpointHealth endpoint) =>
-        Findings.Where(f => f.IsFault && f.Endpoint == endpoint.Label).MinBy(f => f.Cause?.IsDegradation == true);
+        Findings.Where(f => f.Endpoint == endpoint.Label && (f.IsFault || (!endpoint.Traits.IsNormal && f is { Level: Severity.Info, Cause: not null })))
+            .MinBy(f => (!f.IsFault, f.Cause?.IsDegradation == true));
 
     /// <summary>Returns whether the endpoint's state is <c>healthy</c> although a finding reports it as slow or near a limit.</summary>
     public bool IsDegraded(EndpointHealth endpoint) =>

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Etcd.Sampling;
 
@@ -17,4 +18,13 @@ internal sealed record DiskOperation(
 
     public static readonly DiskOperation BackendCommit = new(
         "backend commit", MemberThresholds.BackendCommit, TimeSpan.FromMilliseconds(25), m => m.BackendCommit, m => m.RecentBackendCommit);
+
+    /// <summary>
+    /// Returns the operations of the window or of the last few seconds, whichever are slower. On a busy member, the few operations that a
+    /// very slow disk completes are less than a hundredth of the window at first.
+    /// </summary>
+    public LatencyHistogram? GetSlower(MemberMetricsSummary metrics) =>
+        Threshold.EvaluateSustained(Recent(metrics)) == Severity.Critical && Recent(metrics)!.P99 > 2 * InWindow(metrics)?.P99
+            ? Recent(metrics)
+            : InWindow(metrics);
 }

@@ -177,7 +177,7 @@ internal static class DisplayFormat
             ? $"leader {MemberNames.Format(l, view.MemberList)}"
                 + (l.Endpoint.Length > 0 && !MemberNames.IsShared(l.MemberName, view.MemberList) ? $" ({l.Endpoint})" : "")
             : view.HasLeader is null && view.Members.Count > 0 ? "leader unknown" : "no leader";
-        var term = view.MaxTerm is { } t ? $" at term {t}" : "";
+        var term = state.Term is { } t ? $" at term {t}" : "";
         var tolerance = view.FailureTolerance switch
         {
             null => "failure tolerance unknown",

@@ -37,6 +37,8 @@ internal sealed record DisruptionMemory(TimeSpan Interval, TimeSpan Timeout)
     /// </summary>
     public ImmutableDictionary<string, Instant> StalledDisks { get; init; } = ImmutableDictionary<string, Instant>.Empty;
 
+    public FindingAges Ages { get; init; } = FindingAges.None;
+
     /// <summary>The degradation that is being followed, which never leads to a disruptive step.</summary>
     public DegradationTracker Degradation { get; init; } = DegradationTracker.None;
 }

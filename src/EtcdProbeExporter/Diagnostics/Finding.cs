@@ -44,16 +44,17 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// </summary>
     public bool AlertsIfLasting { get; init; }
 
+    /// <summary>For how long the cause has been found on this endpoint without interruption.</summary>
+    public TimeSpan Age { get; init; }
+
     /// <summary>The endpoints whose own latency or resource usage this finding reports as abnormal.</summary>
     public IReadOnlyList<string> DegradedEndpoints { get; init; } = [];
 
     /// <summary>The degradation that explains this finding, or null. Views list the finding under it, without a step of its own.</summary>
     public Finding? CausedBy { get; init; }
 
-    /// <summary>
-    /// The cause for the metric label. A vague one gives way to the member's own degradation. Alert rules read the specific ones.
-    /// </summary>
-    public Cause? ReportedCause => Cause?.Specificity != Specificity.Specific
+    /// <summary>The cause for the metric label. The member's own degradation stands for its symptoms, which change with each probe.</summary>
+    public Cause? ReportedCause => Cause?.IsMatchedByRules != true
         && CausedBy is { Cause.IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) ? root.Cause : Cause;
 
     /// <summary>Whether the cause is of a kind that always results from another fault.</summary>

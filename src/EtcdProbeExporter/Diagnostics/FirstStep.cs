@@ -71,7 +71,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     public static Finding? SelectMostUrgent(IReadOnlyList<Finding> findings, ClusterState state)
     {
         var ignoresSeverity = state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
-        return findings.Where(finding => finding is { Step: not null, CausedBy: null }).MinBy(finding => (
+        return findings.Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info }).MinBy(finding => (
             finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding),
             ignoresSeverity ? Severity.Critical : finding.Level,
             !finding.Cause.IsDegradation,

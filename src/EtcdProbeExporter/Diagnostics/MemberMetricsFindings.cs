@@ -34,7 +34,8 @@ internal static class MemberMetricsFindings
             .. from member in members
                let latency = operation.InWindow(member.Probes.Metrics!)
                where operation.Threshold.Evaluate(latency) is not null
-               select $"{DisplayFormat.GetShortName(member.Probes, state.View)} {DisplayFormat.FormatLatency(latency.P99!.Value)}",
+               select $"{DisplayFormat.GetShortName(member.Probes, state.View)} {DisplayFormat.FormatLatency(latency.P99!.Value)}"
+                   + (member.Probes.Metrics!.HasSentSnapshot ? " while it sent a snapshot" : ""),
         ];
         return values.Count == 0 ? [] :
         [

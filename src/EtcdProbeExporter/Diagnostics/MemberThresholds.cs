@@ -58,7 +58,7 @@ internal static class MemberThresholds
     public static TimeSpan? ExcludeCommitWait(TimeSpan? responseTime, MemberMetricsSummary member)
     {
         var commit = new[] { member.BackendCommit?.Mean, member.RecentBackendCommit?.Mean }.Max() ?? TimeSpan.Zero;
-        return (responseTime - (2 * commit))?.AtLeast(TimeSpan.Zero);
+        return member.Deletes == 0 ? responseTime : (responseTime - (2 * commit))?.AtLeast(TimeSpan.Zero);
     }
 
     /// <summary>The response time includes one round trip from the exporter, so another member must be much faster.</summary>

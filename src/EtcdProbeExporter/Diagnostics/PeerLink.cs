@@ -6,6 +6,12 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>The round-trip time that one member has measured to another within its window.</summary>
 internal sealed record PeerLink(ulong From, ulong To, TimeSpan RoundTrip, bool IsAboveThreshold)
 {
+    /// <summary>A round-trip time stands out if it is this many times its usual value, or that of another link.</summary>
+    public const int OutlierFactor = 4;
+
+    /// <summary>This is far below the alert threshold, because etcd smooths the delays that lost packets cause.</summary>
+    public static readonly TimeSpan MinSlowRoundTrip = TimeSpan.FromMilliseconds(20);
+
     /// <summary>Returns the links between current members, slowest first, with the slower direction of each pair.</summary>
     public static List<PeerLink> FindAll(ClusterState state) =>
     [
@@ -19,15 +25,13 @@ internal sealed record PeerLink(ulong From, ulong To, TimeSpan RoundTrip, bool I
             .DistinctBy(link => (Math.Min(link.From, link.To), Math.Max(link.From, link.To))),
     ];
 
-    /// <summary>Formats links as <c>m0 to m2 210 ms, m1 to m2 200 ms</c>, ordered by name.</summary>
+    /// <summary>Formats links as <c>m0 to m2 210 ms, m1 to m2 200 ms</c>. The first member is the one that measured the time.</summary>
     public static string Format(IEnumerable<PeerLink> links, ClusterState state) =>
         DisplayFormat.JoinFirst([.. links.Select(link => link.Format(state)).Order(StringComparer.Ordinal)]);
 
     public bool Connects(ulong? member) => From == member || To == member;
 
-    private string Format(ClusterState state)
-    {
-        var names = new[] { From, To }.Select(id => MemberNames.Format(id, state.View.MemberList)).Order(StringComparer.Ordinal);
-        return $"{string.Join(" to ", names)} {DisplayFormat.FormatRoundedLatency(RoundTrip)}";
-    }
+    private string Format(ClusterState state) =>
+        $"{MemberNames.Format(From, state.View.MemberList)} to {MemberNames.Format(To, state.View.MemberList)} "
+        + DisplayFormat.FormatRoundedLatency(RoundTrip);
 }

@@ -69,7 +69,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     public IncidentTracker Update(Diagnosis diagnosis, EvaluationDelta delta)
     {
-        var faults = GetFaults(diagnosis);
+        var faults = GetFaults(diagnosis, IsOpen ? Incident!.Faults : []);
         if (!IsOpen && faults.Count == 0)
         {
             return this with { PreviousIncident = null };
@@ -322,10 +322,11 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         };
     }
 
-    private static List<Fault> GetFaults(Diagnosis diagnosis)
+    /// <summary>Returns the current faults. A symptom of a degradation starts no fault, but it continues one that is already recorded.</summary>
+    private static List<Fault> GetFaults(Diagnosis diagnosis, IReadOnlyList<Fault> recorded)
     {
         var state = diagnosis.State;
-        var found = diagnosis.Findings.Where(f => f.IsFault && !SymptomMerger.IsMerged(f)).Select(f =>
+        var found = diagnosis.Findings.Where(f => f.IsFault && (!SymptomMerger.IsMerged(f) || IsRecorded(f))).Select(f =>
         {
             var endpoint = state.FindEndpoint(f.Endpoint);
             var firstSymptomAt = GetFirstSymptomTime(endpoint?.Probes.Operations ?? state.Probes.Operations, endpoint?.State, state.Probes);
@@ -359,6 +360,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             Seconds = 0,
         });
         return [.. found.Concat(violations).DistinctBy(f => (f.Alert, f.Endpoint))];
+
+        bool IsRecorded(Finding finding) => recorded.Any(f => f.Until is null && (f.Alert, f.Endpoint) == (finding.Runbook, finding.Endpoint));
     }
 
     /// <summary>Returns the time of the first symptom. For a request that timed out, that is when the request was sent.</summary>

@@ -41,7 +41,8 @@ internal static class RootCauseSelector
         var firstSince = all.Min(f => f.Since);
         var faults = all.ToLookup(f => f.Definition.Specificity);
         // When the leader is partitioned, all members lose their leader, but only the partitioned one stays without a leader.
-        var vague = faults[Specificity.Vague].MaxBy(f => f.State == EndpointState.Slow.Label() ? f.Seconds / SlowDiscount : f.Seconds);
+        var vague = faults[Specificity.Vague].Where(f => !EndedBeforeOutage(f, faults[Specificity.Consequence]))
+            .MaxBy(f => f.State == EndpointState.Slow.Label() ? f.Seconds / SlowDiscount : f.Seconds);
         var candidates = faults[Specificity.Specific].Where(f => !IsMomentary(f, all) && (vague is null || !IsOutlasted(f, vague)))
             .ToList();
         var early = candidates.FindAll(f => f.Since - firstSince <= DetectionWindow);
@@ -54,6 +55,10 @@ internal static class RootCauseSelector
         // A failing member passes through several states. The longest one best describes its problem.
         return specific.Where(f => f.Endpoint == earliest.Endpoint).MaxBy(f => f.Seconds) ?? earliest;
     }
+
+    /// <summary>Whether the fault is a degradation, and the whole cluster kept failing long after it ended.</summary>
+    private static bool EndedBeforeOutage(Fault fault, IEnumerable<Fault> consequences) => fault.Definition.IsDegradation
+        && consequences.Any(outage => outage.Definition.StopsWrites && outage.Until - fault.Until > DetectionWindow);
 
     /// <summary>
     /// Whether a resolved fault was too brief to explain a much longer one. A connection failure is direct evidence, so only another

@@ -16,15 +16,15 @@ internal static class SymptomMerger
     /// <summary>Merges the symptoms that were recorded before the degradation was diagnosed. It began with the earliest of them.</summary>
     public static Incident Merge(Incident incident, Diagnosis diagnosis)
     {
-        if (diagnosis.Memory.Degradation.Current is not { HasKnownCause: true } degradation
-            || incident.Faults.FirstOrDefault(f => f.Until is null && f.Cause == degradation.Cause.Name) is not { } root)
+        if (diagnosis.Memory.Degradation.Current is not { Evidence.HasKnownCause: true } degradation
+            || incident.Faults.FirstOrDefault(f => f.Until is null && f.Cause == degradation.Evidence.Cause.Name) is not { } root)
         {
             return incident;
         }
 
         var state = diagnosis.State;
-        var earliest = state.TakenAt - (state.Probes.TakenAt - diagnosis.Memory.Degradation.SymptomsSince);
-        var symptoms = incident.Faults.Where(fault => fault.Until is not null && fault.Since >= earliest && IsSymptom(fault)).ToList();
+        var earliest = state.TakenAt - (state.Probes.TakenAt - degradation.EarliestSymptomAt);
+        var symptoms = incident.Faults.Where(fault => fault != root && fault.Since >= earliest && IsSymptom(fault)).ToList();
         if (symptoms.Count == 0)
         {
             return incident;
@@ -37,10 +37,11 @@ internal static class SymptomMerger
         // A specific fault that lasted was an outage of its own.
         bool IsSymptom(Fault fault) => fault.Definition.Specificity switch
         {
+            _ when fault.Until is null => diagnosis.Findings.Any(f => IsMerged(f) && (f.Runbook, f.Endpoint) == (fault.Alert, fault.Endpoint)),
             _ when fault.Cause == root.Cause => true, // Another member was the suspect at first.
             Specificity.Consequence => fault.Endpoint is not null,
             Specificity.Specific when fault.Seconds > RootCauseSelector.DetectionWindow.TotalSeconds => false,
-            _ => degradation.Explains(fault.Definition, fault.Endpoint, state),
+            _ => degradation.IsSymptom(fault.Definition.Symptom, fault.Endpoint, state, age: TimeSpan.Zero),
         };
     }
 }

@@ -133,7 +133,7 @@ internal static class TimelineEventFactory
             var last = previousLeader ?? current.PreviousLeader;
             var text = leader is null
                 ? $"the cluster has no leader{(last is null ? "" : $" (last leader: {GetLeaderName(last, current)})")}"
-                : $"{GetLeaderName(leader, current)} is the leader at term {leader.Term}"
+                : $"{GetLeaderName(leader, current)} is the leader{(current.Term is { } term ? $" at term {term}" : "")}"
                     + (last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {GetLeaderName(last, current)})");
             yield return Create(current, EventKind.Leader, text) with
             {
@@ -145,9 +145,11 @@ internal static class TimelineEventFactory
         else if (current.Changes.Leadership.TermIncreased && leader is not null)
         {
             // Statuses are sampled at different times. The first status with a new term arrives while others still report the old leader.
-            var leaderText = leader.Term < current.View.MaxTerm
-                ? $"the last agreed leader was {GetLeaderName(leader, current)} at term {leader.Term}"
-                : $"{GetLeaderName(leader, current)} is still the leader";
+            var name = GetLeaderName(leader, current);
+            var leaderText = current.Term is not { } term ? $"the last agreed leader was {name}"
+                : term < current.View.MaxTerm ? $"the last agreed leader was {name} at term {term}"
+                : previous.IsLeaderTermUnknown ? $"{name} is its leader"
+                : $"{name} is still the leader";
             yield return Create(current, EventKind.Term, $"the term increased to {current.View.MaxTerm}, and {leaderText}");
         }
     }

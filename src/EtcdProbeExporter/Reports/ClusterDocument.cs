@@ -44,8 +44,10 @@ internal sealed class ClusterDocument
     public LeaderDocument? Leader =>
         State.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, State.LeaderSince) : null;
 
-    [Description("Highest raft term reported by any member. Null if no member responds.")]
-    public ulong? RaftTerm => State.View.MaxTerm;
+    [Description(
+        "Raft term of the leader, or the highest term that any member reports while no leader is known. "
+        + "Null if no member responds, and after an election until a member has applied an entry of the new term.")]
+    public ulong? RaftTerm => State.Term;
 
     [Description("Number of voting members. Null until a member list is known.")]
     public int? Voters => State.View.Voters?.Count;

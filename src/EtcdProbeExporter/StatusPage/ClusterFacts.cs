@@ -19,7 +19,7 @@ internal static class ClusterFacts
             null => new LabeledValue("Writable", Unknown),
         },
         CreateLeader(state),
-        new LabeledValue("Term", state.View.MaxTerm?.ToString() ?? Unknown),
+        new LabeledValue("Term", state.Term?.ToString() ?? Unknown),
         CreateFailureTolerance(state.View),
         CreateSplitBrain(state),
     ];

@@ -16,7 +16,7 @@ namespace EtcdProbeExporter.Recorder.Diagnoses;
 internal sealed class DiagnosisRun(DiagnosisScenario scenario)
 {
     /// <summary>The total cost of the scenarios that can run at once without disturbing each other.</summary>
-    public static readonly int Capacity = 9 * Environment.ProcessorCount;
+    public static readonly int Capacity = 6 * Environment.ProcessorCount;
 
     private readonly Transcript _transcript = new();
     private readonly Stopwatch _clock = new();

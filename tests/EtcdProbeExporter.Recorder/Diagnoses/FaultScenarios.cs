@@ -68,11 +68,10 @@ internal static class FaultScenarios
         member.Disk.SetLatency(SimulatedDisk.Normal, SimulatedDisk.Normal);
     }
 
-    /// <summary>Raft continues over the established connections, but a forwarded lease renewal needs a new one.</summary>
+    /// <summary>Raft continues over its own connections, while the lease renewals that m2 forwards to the leader are dropped.</summary>
     private static async Task FailRenewalsAsync(DiagnosisRun run)
     {
-        var match = $"tcp flags & (syn | ack) == syn ip daddr {run.Context.Cluster.GetNode(run.Members[0]).PeerHost}";
-        await run.Context.Cluster.Network.DropAsync(run.Members[2].Namespace!, "peer0", ["out"], match);
+        await run.Context.Cluster.Network.DropAsync(run.Members[2].Namespace!, "peer0", ["out"], NamespacedCluster.LeaseRenewalMatch);
         await WaitAsync(50);
         run.Members[1].Disk!.SetLatency(MildFsyncMs);
         run.Mark("slow disk");
@@ -97,7 +96,7 @@ internal static class FaultScenarios
     /// <summary>Leads every endpoint to the metrics of m1, which has a slow disk.</summary>
     private static Task ShareMetricsUrl(DiagnosisRun run)
     {
-        run.Context.ClusterSettings["metrics_url"] = $"http://{run.Members[1].Endpoint}/metrics";
+        run.Context.ClusterSettings["metrics_url"] = FormattableString.Invariant($"http://{{host}}:{run.Members[1].ClientPort}/metrics");
         return SetFsyncs(run, 5, MildFsyncMs, 5);
     }
 }

@@ -107,23 +107,23 @@ internal sealed class InputReplay : TimeProvider
         _cluster.MemberMetrics.Register(endpoint.Address.Label);
         return endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(operation => Restore(endpoint.Address, operation))],
+            Operations = [.. endpoint.Operations.Select(operation => Restore(endpoint, operation))],
             OptionalResults = endpoint.OptionalResults.With(
-                endpoint.Lease is { } lease ? lease with { KeepAlives = Restore(endpoint.Address, lease.KeepAlives) } : null),
+                endpoint.Lease is { } lease ? lease with { KeepAlives = Restore(endpoint, lease.KeepAlives) } : null),
         };
     }
 
-    private OperationSnapshot Restore(EndpointAddress? endpoint, OperationSnapshot operation)
+    private OperationSnapshot Restore(EndpointSnapshot? endpoint, OperationSnapshot operation)
     {
-        var key = (endpoint?.Label, operation.Operation);
+        var key = (endpoint?.Address.Label, operation.Operation);
         var history = _operations.TryGetValue(key, out var known) ? known : _operations[key] = new OperationHistory();
         foreach (var recorded in operation.RecentResults)
         {
             var result = WithUtc(operation.Last is { } latest && latest.SentAt == recorded.SentAt ? latest : recorded);
             result = endpoint is not null && result.Operation == ProbeOperation.Put ? WithBaseline(result, endpoint) : result;
             history.Add(result);
-            _evaluator.OnProbeEvent(endpoint, new ProbeEvent.Finished(result));
-            _history.OnProbeEvent(endpoint, new ProbeEvent.Finished(result));
+            _evaluator.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
+            _history.OnProbeEvent(endpoint?.Address, new ProbeEvent.Finished(result));
         }
 
         return operation with
@@ -140,14 +140,14 @@ internal sealed class InputReplay : TimeProvider
     /// Estimates a put's network delay again, because it depends on the sampled metrics. The fastest serializable read stands in for the
     /// round-trip time of MemberList, which is not recorded.
     /// </summary>
-    private ProbeResult WithBaseline(ProbeResult put, EndpointAddress endpoint)
+    private ProbeResult WithBaseline(ProbeResult put, EndpointSnapshot endpoint)
     {
         var baseline = NetworkBaseline.Estimate(
-            GetFastest(ProbeOperation.Get) ?? TimeSpan.Zero, GetFastest(ProbeOperation.GetLocal), _cluster.MemberMetrics);
+            GetFastest(ProbeOperation.Get) ?? TimeSpan.Zero, GetFastest(ProbeOperation.GetLocal), endpoint.Status, _cluster.MemberMetrics);
         return put with { BaselineLatency = baseline };
 
-        TimeSpan? GetFastest(ProbeOperation operation) => _operations.GetValueOrDefault((endpoint.Label, operation))?.Results.Current
-            .Where(result => result.Succeeded).Min(result => (TimeSpan?)result.Duration);
+        TimeSpan? GetFastest(ProbeOperation operation) => _operations.GetValueOrDefault((endpoint.Address.Label, operation))
+            ?.Results.Current.Where(result => result.Succeeded).Min(result => (TimeSpan?)result.Duration);
     }
 
     private ProbeResult WithUtc(ProbeResult result) => result with { EndedAtUtc = _recording.ToUtc(result.EndedAt) };

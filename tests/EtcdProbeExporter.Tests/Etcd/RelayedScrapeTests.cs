@@ -65,7 +65,7 @@ public sealed class RelayedScrapeTests
                 double?[] figures =
                 [
                     summary.CpuCores, summary.WritesPerSecond, summary.WalFsync?.P99?.TotalSeconds, summary.MeanGcPause?.TotalSeconds,
-                    summary.UsualPeerRoundTrip?.TotalSeconds, summary.OpenFiles,
+                    summary.OpenFiles, .. summary.PeerRoundTrips.Select(peer => (double?)peer.Usual.TotalSeconds),
                 ];
                 figures.Should().OnlyContain(figure => figure == null || (double.IsFinite(figure.Value) && figure >= 0), $"run {run}");
             }

@@ -20,13 +20,13 @@ public sealed class NetworkBaselineTests
         foreach (var i in new[] { 1, 2 })
         {
             var sample = Sample(5 * i, (fsync, i));
-            store.Add("m1", sample with { ResponseTime = Seconds(response), PeerRoundTrips = [new(2, Peer((peer, 4)))] });
+            store.Add("m1", sample with { ResponseTime = Seconds(response), PeerRoundTrips = [new(2, Peer((peer, 4))) { Usual = Seconds(peer) }] });
         }
 
-        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), store).TotalMilliseconds.Should().BeApproximately(expectedMs, 0.01);
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store).TotalMilliseconds.Should().BeApproximately(expectedMs, 0.01);
     }
 
     [Fact]
     public void Fastest_read_is_the_baseline_without_member_metrics() =>
-        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), new MemberMetricsStore()).Should().Be(Seconds(0.176));
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, new MemberMetricsStore()).Should().Be(Seconds(0.176));
 }

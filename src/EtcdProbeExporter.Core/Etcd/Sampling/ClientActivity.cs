@@ -16,6 +16,9 @@ internal sealed record ClientActivity(double CpuSeconds, double SentBytes, doubl
         "LeaseLeases", "Authenticate", "Snapshot", "Hash", "HashKV", "Status", "MemberList", "Lock", "Campaign",
     ];
 
+    /// <summary>The position of <c>Snapshot</c> in <see cref="Methods"/>.</summary>
+    public static readonly int SnapshotIndex = Methods.IndexOf("Snapshot");
+
     /// <summary>The totals of a process that has just started.</summary>
     public static readonly ClientActivity Zero = new(0, 0, 0, [.. new double[Methods.Length]]);
 

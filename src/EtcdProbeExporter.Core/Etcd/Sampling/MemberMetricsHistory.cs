@@ -69,6 +69,18 @@ internal sealed record MemberMetricsHistory
     public MemberMetricsHistory Add(MemberMetricsError error) =>
         error.RequestedAt < LastRequestedAt ? this : this with { Error = error, FailingSince = FailingSince ?? error.RequestedAt };
 
+    /// <summary>Returns the history without its samples if they come from a member other than the expected one.</summary>
+    public MemberMetricsHistory Verify(ulong? expectedMemberId)
+    {
+        if (Latest is not { MemberId: { } id } latest || id == (expectedMemberId ?? id))
+        {
+            return this;
+        }
+
+        // A sample that was checked against a Status predates a replacement of the member, and the next sample corrects it.
+        return Empty with { Error = latest.Status is null ? MemberMetricsError.ForOtherMember(latest) : Error };
+    }
+
     /// <summary>Returns the samples, newest first, without those that are closer than the given time to the previous result.</summary>
     public IEnumerable<MemberMetricsSample> GetNewestFirst(TimeSpan spacing)
     {

@@ -27,7 +27,10 @@ internal sealed class MemberMetricsParser
     private readonly double[] _requests = new double[ClientActivity.Methods.Length];
     private readonly List<double> _sent = [];
     private readonly Dictionary<ulong, double> _received = [];
+    private readonly List<ulong> _snapshotReceivers = [];
     private double? _defragmenting;
+    private double? _snapshotsClosed;
+    private double? _deletes;
     private double? _hasLeader;
     private double? _startTime;
     private double? _committed;
@@ -77,6 +80,9 @@ internal sealed class MemberMetricsParser
             LeaderChanges = _leaderChanges,
             LateHeartbeats = _lateHeartbeats,
             SnapshotSendFailures = _snapshotFailures,
+            SnapshotReceivers = _snapshotReceivers,
+            SnapshotsClosed = _snapshotsClosed,
+            Deletes = _deletes,
             SlowWatchers = (long?)_slowWatchers,
             PendingWatchEvents = (long?)_pendingEvents,
             WalFsync = _walFsync.Build(),
@@ -102,7 +108,9 @@ internal sealed class MemberMetricsParser
         (TrySkip(ref line, "etcd_disk_wal_fsync_duration_seconds"u8) && _walFsync.Read(line))
         || (TrySkip(ref line, "etcd_disk_backend_commit_duration_seconds"u8) && _backendCommit.Read(line))
         || Read(line, "etcd_disk_defrag_inflight "u8, ref _defragmenting)
+        || Read(line, "etcd_disk_backend_snapshot_duration_seconds_count "u8, ref _snapshotsClosed)
         || Read(line, "etcd_mvcc_db_total_size_in_bytes "u8, ref _dbSize)
+        || Read(line, "etcd_mvcc_delete_total "u8, ref _deletes)
         || Read(line, "etcd_debugging_mvcc_keys_total "u8, ref _keys)
         || ReadCompactRevision(line);
 
@@ -167,6 +175,10 @@ internal sealed class MemberMetricsParser
         {
             _snapshotFailures = Math.Min(_snapshotFailures + value, MaxValue);
         }
+        else if (line.StartsWith("snapshot_send_inflights_total{"u8) && value > 0 && _snapshotReceivers.Count < MaxPeers)
+        {
+            _snapshotReceivers.Add(ParseId(line, "To=\""u8) ?? 0);
+        }
         else if (line.StartsWith("disconnected_peers_total{"u8))
         {
             _disconnects = Math.Min(_disconnects + value, MaxValue);
@@ -190,7 +202,7 @@ internal sealed class MemberMetricsParser
         {
             if (parser.Build() is { Count: > 0 } latency)
             {
-                yield return new PeerRoundTrip(peer, latency, IsSinceStart: true);
+                yield return PeerRoundTrip.SinceStart(peer, latency);
             }
         }
     }

@@ -75,6 +75,15 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// <summary>The sum over all peers. etcd creates a peer's series with the first failure.</summary>
     public double SnapshotSendFailures { get; init; }
 
+    /// <summary>The peers to which the member is sending a snapshot (<c>etcd_network_snapshot_send_inflights_total</c>).</summary>
+    public IReadOnlyList<ulong> SnapshotReceivers { get; init; } = [];
+
+    /// <summary>The snapshots for clients and peers that have ended (<c>etcd_disk_backend_snapshot_duration_seconds_count</c>).</summary>
+    public double? SnapshotsClosed { get; init; }
+
+    /// <summary>The delete operations applied (<c>etcd_mvcc_delete_total</c>).</summary>
+    public double? Deletes { get; init; }
+
     public long? SlowWatchers { get; init; }
 
     public long? PendingWatchEvents { get; init; }

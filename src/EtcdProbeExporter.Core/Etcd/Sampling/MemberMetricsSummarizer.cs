@@ -18,12 +18,14 @@ internal static class MemberMetricsSummarizer
         var summary = new MemberMetricsSummary
         {
             SampledAt = last.RequestedAt,
+            MemberId = last.MemberId,
+            Uptime = last.Uptime,
             Window = last.RequestedAt - first.RequestedAt,
-            ResponseTime = samples.TakeLast(3).Select(sample => sample.ResponseTime).Order().ElementAt(samples.Length < 3 ? 0 : 1),
+            ResponseTime = samples.TakeLast(3).Min(sample => sample.ResponseTime),
             LatestResponseTime = last.ResponseTime,
             Keys = last.Keys,
             CompactRevision = last.CompactRevision,
-            UsualPeerRoundTrip = last.PeerRoundTrips.Max(peer => peer.Latency.Usual),
+            SnapshotReceivers = [.. samples.Where(s => last.RequestedAt - s.RequestedAt <= 2 * RecentWindow).SelectMany(s => s.SnapshotReceivers)],
             PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
             ResidentMemoryBytes = last.ResidentMemoryBytes,
             OpenFiles = last.OpenFiles,
@@ -43,9 +45,8 @@ internal static class MemberMetricsSummarizer
             BackendCommit = Subtract(last.BackendCommit, first.BackendCommit),
             RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
             RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
-            TimeSinceFsync = last.WalFsyncs > first.WalFsyncs
-                ? last.RequestedAt - samples.First(sample => sample.WalFsyncs >= last.WalFsyncs).RequestedAt
-                : null,
+            TimeSinceFsync = GetTimeSinceIncrease(samples, static sample => sample.WalFsyncs),
+            TimeSinceCommit = GetTimeSinceIncrease(samples, static sample => sample.BackendCommit?.Count ?? 0),
             RecentActivity = GetActivity(samples.LastOrDefault(s => last.RequestedAt - s.RequestedAt >= RecentWindow) ?? first, last),
             UsualActivity = GetUsualActivity(samples),
             PeerDisconnects = (long?)Increase(static sample => sample.PeerDisconnects),
@@ -62,11 +63,19 @@ internal static class MemberMetricsSummarizer
             LeaderChanges = (long?)Increase(static sample => sample.LeaderChanges),
             LateHeartbeats = (long?)Increase(static sample => sample.LateHeartbeats),
             SnapshotSendFailures = (long?)Increase(static sample => sample.SnapshotSendFailures),
+            Deletes = (long?)Increase(static sample => sample.Deletes),
+            HasSentSnapshot = Increase(static sample => sample.SnapshotsClosed + sample.Activity?.Requests[ClientActivity.SnapshotIndex]) > 0,
             SlowWatchers = samples.Min(sample => sample.SlowWatchers),
             PendingWatchEvents = samples.Min(sample => sample.PendingWatchEvents),
         };
 
         double? Increase(Func<MemberMetricsSample, double?> counter) => counter(last) - counter(first) is >= 0 and var added ? added : null;
+    }
+
+    private static TimeSpan? GetTimeSinceIncrease(ImmutableArray<MemberMetricsSample> samples, Func<MemberMetricsSample, double> counter)
+    {
+        var latest = counter(samples[^1]);
+        return latest > counter(samples[0]) ? samples[^1].RequestedAt - samples.First(sample => counter(sample) >= latest).RequestedAt : null;
     }
 
     private static ClientActivity? GetActivity(MemberMetricsSample from, MemberMetricsSample to) =>
@@ -89,7 +98,7 @@ internal static class MemberMetricsSummarizer
     {
         // etcd creates a peer's series with the first observation.
         var earlier = first.PeerRoundTrips.FirstOrDefault(other => other.PeerId == peer.PeerId)?.Latency ?? LatencyHistogram.EmptyPeer;
-        return peer.Latency.Since(earlier) is { Count: > 0 } added ? new PeerRoundTrip(peer.PeerId, added) : peer;
+        return peer.Latency.Since(earlier) is { Count: > 0 } added ? peer with { Latency = added, IsSinceStart = false } : peer;
     }
 
     /// <summary>Returns the observations of the last <see cref="RecentWindow"/>, or of as much longer as it takes to have one.</summary>

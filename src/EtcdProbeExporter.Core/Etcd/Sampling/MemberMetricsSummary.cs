@@ -11,6 +11,12 @@ internal sealed record MemberMetricsSummary
     /// <summary>The time of the latest sample, on the monotonic clock.</summary>
     public Instant SampledAt { get; init; }
 
+    /// <inheritdoc cref="MemberMetricsSample.MemberId"/>
+    public ulong? MemberId { get; init; }
+
+    /// <inheritdoc cref="MemberMetricsSample.Uptime"/>
+    public TimeSpan? Uptime { get; init; }
+
     /// <summary>The time that the rates, counts and latencies cover. It is zero if there is only one sample.</summary>
     public TimeSpan Window { get; init; }
 
@@ -28,6 +34,9 @@ internal sealed record MemberMetricsSummary
     /// <summary>A lower bound of the time since the last fsync completed, or null if none did in the window.</summary>
     public TimeSpan? TimeSinceFsync { get; init; }
 
+    /// <summary>A lower bound of the time since the last backend commit completed, or null if none did in the window.</summary>
+    public TimeSpan? TimeSinceCommit { get; init; }
+
     /// <summary>The rates of the last few seconds.</summary>
     public ClientActivity? RecentActivity { get; init; }
 
@@ -40,9 +49,6 @@ internal sealed record MemberMetricsSummary
     /// <summary>The round-trip time to each peer, including peers that have since been removed from the cluster.</summary>
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
 
-    /// <summary>The usual round-trip time to the most distant peer since the process started. A recent fault barely changes it.</summary>
-    public TimeSpan? UsualPeerRoundTrip { get; init; }
-
     public double? PeerReceivedBytesPerSecond { get; init; }
 
     /// <summary>The CPU seconds used per second.</summary>
@@ -53,7 +59,9 @@ internal sealed record MemberMetricsSummary
     /// </summary>
     public TimeSpan? MeanGcPause { get; init; }
 
-    /// <summary>The median response time of the last three metrics requests, which need neither the disk nor the peers.</summary>
+    /// <summary>
+    /// The fastest of the last three metrics requests, which need neither the disk nor the peers. Packet loss delays only some of them.
+    /// </summary>
     public TimeSpan? ResponseTime { get; init; }
 
     public TimeSpan? LatestResponseTime { get; init; }
@@ -69,6 +77,15 @@ internal sealed record MemberMetricsSummary
     public long? LateHeartbeats { get; init; }
 
     public long? SnapshotSendFailures { get; init; }
+
+    /// <summary>The delete operations applied, including those for expired leases.</summary>
+    public long? Deletes { get; init; }
+
+    /// <summary>Whether the member began or finished sending a snapshot in the window, as it does for a backup.</summary>
+    public bool HasSentSnapshot { get; init; }
+
+    /// <summary>The peers to which the member is sending a snapshot, or has sent one so recently that they may still be applying it.</summary>
+    public IReadOnlyList<ulong> SnapshotReceivers { get; init; } = [];
 
     /// <summary>The lowest number of slow watchers in any sample of the window, which ignores watchers that only catch up.</summary>
     public long? SlowWatchers { get; init; }
@@ -94,10 +111,3 @@ internal sealed record MemberMetricsSummary
     public MemberMetricsSummary GetLimits() =>
         new() { SampledAt = SampledAt, OpenFiles = OpenFiles, MaxOpenFiles = MaxOpenFiles, QuotaBytes = QuotaBytes };
 }
-
-/// <summary>The round-trip time from a member to one peer. It has at least one observation.</summary>
-/// <param name="IsSinceStart">
-/// Whether the latency covers the life of the process, because the window has no observation. etcd records a smoothed value only every 30
-/// seconds (etcd server/etcdserver/api/rafthttp/probing_status.go).
-/// </param>
-internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, bool IsSinceStart = false);

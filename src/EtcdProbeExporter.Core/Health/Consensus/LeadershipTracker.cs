@@ -13,6 +13,8 @@ internal sealed class LeadershipTracker
 
     private readonly Dictionary<string, (ulong MemberId, ulong Term)> _terms = new(StringComparer.Ordinal);
     private ulong? _maxTerm;
+    private ulong _lastAgreedTerm;
+    private ulong _formerLeadersTerm; // The highest term that is known to belong to an earlier leader.
     private Instant? _lastUpdatedAt;
 
     /// <summary>The most recent leader that a quorum agreed on and when it was first seen, or null if there has been none.</summary>
@@ -21,12 +23,20 @@ internal sealed class LeadershipTracker
     /// <summary>The leader before <see cref="LastLeader"/>, or null if there was none.</summary>
     public LeaderClaim? PreviousLeader { get; private set; }
 
+    /// <summary>
+    /// The term of the current leader, or null if there is no leader or its term is not known yet. Status reports the current leader, but
+    /// the term of the last applied entry (etcd server/etcdserver/server.go, setTerm in apply). A slow member therefore reports a new
+    /// leader with the term of the old one.
+    /// </summary>
+    public ulong? LeaderTerm { get; private set; }
+
     /// <summary>When each of the recent elections was seen, oldest first. Several can take place between two probes.</summary>
     public IReadOnlyList<Instant> RecentElections { get; private set; } = [];
 
     /// <summary>Processes the next cluster view and returns the changes since the previous one.</summary>
     public LeadershipChanges Update(ClusterView view, Instant now, DateTimeOffset at = default)
     {
+        RecordLeaderTerm(view);
         var leaderChanged = RecordLeaderAndCheckChange(view.Leader, at);
         var elections = RecordMaxTerm(view.MaxTerm);
         if (elections > 0 || (RecentElections is [var oldest, ..] && now - oldest > ElectionRetention))
@@ -51,9 +61,24 @@ internal sealed class LeadershipTracker
     {
         _terms.Clear();
         _maxTerm = null;
+        (_lastAgreedTerm, _formerLeadersTerm) = (0, 0);
         RecentElections = [];
         LastLeader = null;
         PreviousLeader = null;
+    }
+
+    private void RecordLeaderTerm(ClusterView view)
+    {
+        if (view.Leader is { } leader && leader.MemberId != LastLeader?.Leader.MemberId)
+        {
+            // The exporter may not have seen the old leader, but a stalled member still reports it.
+            var reported = view.Members.Select(member => member.Status)
+                .Where(status => status.HasLeader && status.Leader != leader.MemberId && status.Term <= leader.Term);
+            _formerLeadersTerm = reported.Select(status => status.Term).Append(_lastAgreedTerm).Max();
+        }
+
+        _lastAgreedTerm = view.Leader?.Term ?? _lastAgreedTerm;
+        LeaderTerm = view.Leader?.Term > _formerLeadersTerm ? view.Leader.Term : null;
     }
 
     // Neither the first leader nor a re-election after a gap is a change.

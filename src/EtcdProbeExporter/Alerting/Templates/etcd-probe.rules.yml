@@ -600,6 +600,7 @@ groups:
         first_steps:
           frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
           silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
+          catching_up: "Leave member {member} running, because a restart begins the transfer again. If it does not finish, check the disk of node {node} and its network path to the leader."
           not_joined: "Check that the other members are running, and start any that is not. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart. Do not restart it."
           not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
           restarting: "Cause not determined. Check the kernel log of node {node} and the container's last state for an OOM kill. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart."

@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
@@ -18,6 +17,9 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 {
     /// <summary>The runbook for a member that does not start or must be replaced. It has no alert, so no finding links to it.</summary>
     public const string StartupRunbook = "MemberWillNotStart";
+
+    /// <summary>How long a learner may take to start, or to catch up. It is the time after which EtcdEndpointDown fires.</summary>
+    public static readonly TimeSpan JoinDuration = TimeSpan.FromMinutes(5);
 
     /// <summary>
     /// The measurement that justifies the action, as listed in docs/causes.md. It is empty if the definition only names an observation.
@@ -51,12 +53,15 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Tests whether evidence from outside the samples makes this cause a better explanation than the one they selected.</summary>
     public Func<Cause, CauseContext, bool>? Replaces { get; init; }
 
-    /// <summary>Tests whether a degradation explains this cause. Null if none does. See <see cref="Symptoms"/>.</summary>
-    public Func<DegradationEvidence, EndpointHealth, bool>? IsSymptomOf
+    /// <summary>How a degradation can lead to this cause.</summary>
+    public SymptomKind Symptom
     {
-        get => field ?? (Specificity == Specificity.Consequence ? Symptoms.OnAnyMember : null);
+        get => field == SymptomKind.None && Specificity == Specificity.Consequence ? SymptomKind.Failure : field;
         init;
     }
+
+    /// <summary>How long the cause is only a notice, because routine operations have it too and it affects no client.</summary>
+    public TimeSpan NoticePeriod { get; init; }
 
     /// <summary>Returns the rank of the finding's step, or null for the rank that follows from the other properties.</summary>
     public Func<Finding, IReadOnlyList<Finding>, ClusterState, Urgency?>? FindUrgency { get; init; }
@@ -69,6 +74,9 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     /// <summary>Whether the cause is a resource that cannot keep up. See <see cref="DegradationCauses"/>.</summary>
     public bool IsDegradation { get; init; }
+
+    /// <summary>Whether an alert rule matches the name, so that the metric label must keep it even if a degradation explains it.</summary>
+    public bool IsMatchedByRules { get; init; }
 
     /// <summary>Whether one observation proves the cause, however brief it was.</summary>
     public bool IsConclusive { get; init; }

@@ -49,7 +49,7 @@ internal static class ClusterCauses
     {
         PresentTense = "is not applying entries",
         PastTense = "did not apply entries",
-        IsSymptomOf = Symptoms.OnAnyMember,
+        Symptom = SymptomKind.Failure,
     };
 
     // All members respond and the leader stays. Lost peer messages and very slow disks look the same.
@@ -59,7 +59,7 @@ internal static class ClusterCauses
             PresentTense = "responds but is not completing writes",
             PastTense = "responded but did not complete writes",
             StopsWrites = true,
-            IsSymptomOf = Symptoms.OnAnyMember,
+            Symptom = SymptomKind.Failure,
         };
 
     public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Investigate)
@@ -73,7 +73,7 @@ internal static class ClusterCauses
     {
         PresentTense = "shows signs of a split brain",
         PastTense = "showed signs of a split brain",
-        IsSymptomOf = Symptoms.OnAnyMember,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Investigate)

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
@@ -31,7 +32,7 @@ internal static partial class DegradationCauses
                     + (others is null ? "(normal: about 10 ms)" : $"(other members: up to {Format(others)})")
                 : $"a GC pause takes {Format(suspect.Metrics.MeanGcPause)} (normal: about 1 ms)"
             let alsoStarved = starved.Where(member => member != suspect).Select(member => member.Name).ToList()
-            select CreateEvidence(
+            let finding = CreateFinding(
                 CpuStarvation,
                 suspect,
                 starved,
@@ -39,7 +40,8 @@ internal static partial class DegradationCauses
                 JoinEvidence(
                     suspect.Metrics.RecentActivity is { } activity ? $"it uses {activity.CpuSeconds:0.00} cores" : "",
                     alsoStarved.Count > 0 ? $"also affected: {JoinNames(alsoStarved)}" : "",
-                    DescribeGrowth(suspect)));
+                    DescribeGrowth(suspect)))
+            select new DegradationEvidence(finding, GetCpuDelay(suspect, suspect.Metrics.LatestResponseTime));
     }
 
     private static bool WaitsForCpu(MemberWindow member, ClusterWindow window) =>
@@ -53,11 +55,14 @@ internal static partial class DegradationCauses
         (WaitsForCpu(member, window) || RespondsSlowly(member, member.Metrics.LatestResponseTime, window))
         && !(latency > CpuOutlierFactor * GetCpuDelay(member, member.Metrics.LatestResponseTime));
 
-    /// <summary>A slow path from the exporter delays a small read just as much. A lack of CPU delays the metrics far more.</summary>
+    /// <summary>
+    /// A slow path from the exporter delays a small read just as much. A lack of CPU delays the metrics far more. Without a recent read,
+    /// the distance is unknown, and the response time shows nothing.
+    /// </summary>
     private static bool RespondsSlowly(MemberWindow member, TimeSpan? responseTime, ClusterWindow window) =>
         MemberThresholds.IsSlowResponse(
             MemberThresholds.ExcludeCommitWait(responseTime, member.Metrics), window.Members.Select(other => other.Metrics))
-        && !(responseTime < 1.5 * member.FastestRead);
+        && member.FastestRead is { } distance && responseTime >= 1.5 * distance;
 
     private static TimeSpan GetCpuDelay(MemberWindow member, TimeSpan? otherResponseTime = null)
     {

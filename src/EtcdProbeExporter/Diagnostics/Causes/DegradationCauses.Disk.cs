@@ -29,7 +29,7 @@ internal static partial class DegradationCauses
         window,
         SlowCommits,
         DiskOperation.BackendCommit,
-        metrics => metrics.WalFsync?.P99 >= SyncedFile.RecommendedMaxP99
+        metrics => metrics.RecentWalFsync?.Mean >= SyncedFile.RecommendedMaxP99
             || MemberThresholds.BackendCommit.EvaluateSustained(metrics.RecentBackendCommit) == Severity.Critical);
 
     /// <summary>Reports the remaining slow commits without a cause.</summary>
@@ -45,36 +45,44 @@ internal static partial class DegradationCauses
         var scope = slow.Count > 1 && slow.Count == window.State.View.MemberList?.Count ? " on all members" : "";
         foreach (var suspect in window.SelectSuspects(ongoing, member => GetLatency(member)!.Value.TotalSeconds))
         {
-            var evidence = CreateEvidence(
+            var finding = CreateFinding(
                 cause,
                 suspect,
                 slow,
                 $"{operation.Name} is slow{scope}: {FormatLatencies(slow, suspect, GetLatency)} (recommended: under {Format(operation.Recommended)})",
-                JoinEvidence($"p99 over {FormatDuration(suspect.Metrics.Window)}", DescribeGrowth(suspect)));
+                JoinEvidence(
+                    $"p99 over up to {FormatDuration(suspect.Metrics.Window)}",
+                    suspect.Metrics.HasSentSnapshot ? $"{suspect.Name} sent a snapshot in that time" : "",
+                    DescribeGrowth(suspect)));
 
             // The finding also stands for the commit alert, so it is as severe as that alert would be.
             var level = ongoing.SelectMany(member => new[] { GetLevel(member, operation), GetLevel(member, DiskOperation.BackendCommit) })
                 .Min()!.Value;
-            yield return new DegradationEvidence(evidence.Finding with { Level = level })
+            var latency = ongoing.Max(member => GetDiskLatency(
+                DiskOperation.WalFsync.GetSlower(member.Metrics), DiskOperation.BackendCommit.GetSlower(member.Metrics)))!.Value;
+            yield return new DegradationEvidence(finding with { Level = level }, latency)
             {
-                Latency = ongoing.Max(member => GetDiskLatency(member.Metrics.WalFsync, member.Metrics.BackendCommit)),
+                // The raft loop waits for the WAL, but not for the backend (etcd server/etcdserver/raft.go).
+                CanDelayHeartbeats = HasCriticalFsyncs(window),
+                ShowsImpact = window.Delay is not null
+                    && operation.Threshold.EvaluateSustained(operation.Recent(suspect.Metrics)) == Severity.Critical,
                 CoveredAlerts = [SlowCommits.Alert],
             };
         }
 
-        TimeSpan? GetLatency(MemberWindow member) => operation.InWindow(member.Metrics)?.P99;
+        TimeSpan? GetLatency(MemberWindow member) => operation.GetSlower(member.Metrics)?.P99;
     }
 
     private static bool HasCriticalFsyncs(ClusterWindow window) => window.Members.Any(member =>
         IsStillSlow(member, DiskOperation.WalFsync, window) && GetLevel(member, DiskOperation.WalFsync) == Severity.Critical);
 
     private static bool IsSlow(MemberWindow member, DiskOperation operation) =>
-        operation.Threshold.Evaluate(operation.InWindow(member.Metrics)) is not null;
+        operation.Threshold.Evaluate(operation.GetSlower(member.Metrics)) is not null;
 
     /// <summary>Whether the latest operations are slow too, and a lack of CPU does not account for that.</summary>
     private static bool IsStillSlow(MemberWindow member, DiskOperation operation, ClusterWindow window) =>
         IsSlow(member, operation) && operation.Threshold.EvaluateSustained(operation.Recent(member.Metrics)) is not null
-        && !MayBeWaitingForCpu(member, operation.InWindow(member.Metrics)?.P99, window);
+        && !MayBeWaitingForCpu(member, operation.GetSlower(member.Metrics)?.P99, window);
 
     private static Severity? GetLevel(MemberWindow member, DiskOperation operation) =>
         new[] { operation.InWindow(member.Metrics), operation.Recent(member.Metrics) }.Min(operation.Threshold.EvaluateSustained);

@@ -24,7 +24,7 @@ internal static partial class DegradationCauses
     private static IEnumerable<DegradationEvidence> FindRepeatedElections(ClusterWindow window)
     {
         var (state, members) = (window.State, window.Members);
-        var seen = state.RecentElections.Where(at => at > window.OutageEndedAt).ToList();
+        var seen = state.RecentElections.Where(at => at > window.OutageChangedAt).ToList();
         var counted = members.Select(member => member.Metrics.LeaderChanges ?? 0).Order().ElementAtOrDefault((members.Count - 1) / 2);
 
         // Without quorum, a member keeps raising its term and elects no leader.
@@ -38,18 +38,15 @@ internal static partial class DegradationCauses
 
         var roundTrip = members.SelectMany(member => member.Metrics.PeerRoundTrips).Max(peer => peer.Latency.P99);
         var period = elections == counted ? members.Max(member => member.Metrics.Window) : state.Probes.TakenAt - window.Start;
-        return
-        [
-            CreateEvidence(
-                RepeatedElections,
-                suspect: null,
-                members,
-                $"elections keep repeating: {elections} in {DisplayFormat.FormatDuration(period)}, with a peer round-trip time of up to "
-                    + Format(roundTrip),
-                $"the WAL fsync p99 is up to {Format(members.Max(member => member.Metrics.WalFsync?.P99))}") with
-            {
-                CoveredAlerts = [AlertCatalog.TermDivergence],
-            },
-        ];
+        var finding = CreateFinding(
+            RepeatedElections,
+            suspect: null,
+            members,
+            $"elections keep repeating: {elections} in {DisplayFormat.FormatDuration(period)}, with a peer round-trip time of up to "
+                + Format(roundTrip),
+            $"the WAL fsync p99 is up to {Format(members.Max(member => member.Metrics.WalFsync?.P99))}");
+
+        // An election drops the writes in flight, which then wait for their timeout.
+        return [new DegradationEvidence(finding, window.Timeout) { ShowsImpact = true, CoveredAlerts = [AlertCatalog.TermDivergence] }];
     }
 }

@@ -25,29 +25,37 @@ internal static partial class DegradationCauses
 
     public static readonly Cause ClientLoad = new("client_load", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
-        RequiredEvidence = "Requests are slow, and both the member's CPU usage and one kind of client traffic have at least tripled.",
+        RequiredEvidence = "Requests through the member are slow, and both its CPU usage and one kind of client traffic have at least tripled.",
         PresentTense = "is overloaded by clients",
         PastTense = "was overloaded by clients",
         Specificity = Specificity.Vague,
         IsDegradation = true,
     };
 
-    // Load that grew does not excuse a disk that is slow enough to page.
+    /// <summary>
+    /// Load that grew does not excuse a disk that is slow enough to page. Clients that fail over or retry add load too, so a member is
+    /// overloaded only if its own requests are slow, although a leader and a quorum are available.
+    /// </summary>
     private static IEnumerable<DegradationEvidence> FindClientLoad(ClusterWindow window)
     {
+        if (HasCriticalFsyncs(window) || window.State.View.HasLeader == false)
+        {
+            return [];
+        }
+
+        // Every member applies every write, so members without additional clients can be busy too.
         var busy = window.Members.Where(member => member is { Metrics.RecentActivity: { } now, UsualActivity: { } usual }
-            && now.CpuSeconds >= Math.Max(MinBusyCores, GrowthFactor * usual.CpuSeconds) && FindGrowth(member) is not null).ToList();
-        return !window.IsSlow || HasCriticalFsyncs(window) ? [] :
-            from suspect in window.SelectSuspects(busy, member => FindGrowth(member)!.Value.Weight)
-            select CreateEvidence(
+            && now.CpuSeconds >= Math.Max(MinBusyCores, GrowthFactor * usual.CpuSeconds)).ToList();
+        var overloaded = busy.FindAll(member => member.IsSlow && FindGrowth(member) is not null);
+        return
+            from suspect in window.SelectSuspects(overloaded, member => FindGrowth(member)!.Value.Weight)
+            let finding = CreateFinding(
                 ClientLoad,
                 suspect,
-                window.Members,
+                busy,
                 $"{suspect.Name} is likely overloaded by clients: {DescribeGrowth(suspect)}",
-                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} cores") with
-            {
-                NeedsBaseline = true,
-            };
+                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} cores")
+            select new DegradationEvidence(finding, overloaded.Max(GetQueueDelay)) { NeedsBaseline = true, ShowsImpact = true };
     }
 
     private static string DescribeGrowth(MemberWindow member) => FindGrowth(member)?.Text ?? "";

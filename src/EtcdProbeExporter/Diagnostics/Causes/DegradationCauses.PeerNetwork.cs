@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Diagnostics.DisplayFormat;
@@ -8,11 +9,6 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 // A network between the members that delays or drops messages, or cannot carry them all.
 internal static partial class DegradationCauses
 {
-    private const int LinkOutlierFactor = 4;
-
-    /// <summary>This is far below the alert threshold, because etcd smooths the delays that lost packets cause.</summary>
-    private static readonly TimeSpan MinSlowRoundTrip = TimeSpan.FromMilliseconds(20);
-
     public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Investigate)
     {
         RequiredEvidence = "The peer round-trip time has grown, only this follower's linearizable reads are slow, or the member keeps losing all its peers.",
@@ -28,17 +24,21 @@ internal static partial class DegradationCauses
         var links = FindSlowLinks(window);
         return
             from member in window.Members
-            let figure = DescribeRoundTrips(member, links, window)
-                ?? DescribeSlowReads(member, window) ?? DescribeDisconnects(member, window)
+            let delay = DescribeRoundTrips(member, links, window) ?? DescribeSlowReads(member, window)
+            let figure = delay ?? DescribeDisconnects(member, window)
             where figure is not null && !MayBeWaitingForCpu(member, latency: null, window)
-            select CreateEvidence(
+            let finding = CreateFinding(
                 SlowPeerLink,
                 member,
                 [member],
                 $"the peer link of {member.Name} is slow or unreliable: {figure}",
-                JoinEvidence($"its WAL fsync p99 is {Format(member.Metrics.WalFsync?.P99)}", DescribeGrowth(member))) with
+                JoinEvidence($"its WAL fsync p99 is {Format(member.Metrics.WalFsync?.P99)}", DescribeGrowth(member)))
+
+            // A request that is sent while the connections are lost waits for its timeout.
+            select new DegradationEvidence(finding, delay is null ? window.Timeout : GetLinkLatency(member, links))
             {
                 NeedsBaseline = true,
+                ShowsImpact = delay is not null,
             };
     }
 
@@ -49,16 +49,14 @@ internal static partial class DegradationCauses
     private static IEnumerable<DegradationEvidence> FindSlowPeerNetwork(ClusterWindow window)
     {
         var links = FindSlowLinks(window);
-        var members = window.Members.Where(member => CountLinks(member) > 0).ToList();
-        return !members.Exists(WaitsForPeers) || members.Exists(MayLackCpu) ? [] :
+        var members = window.Members.Where(member => CountLinks(member) > 0).OrderByDescending(member => member.LinearizableRead).ToList();
+        return !members.Exists(member => WaitsForPeers(member, links, window)) || members.Exists(MayLackCpu) ? [] :
             from suspect in window.SelectSuspects(members, CountLinks)
-            select CreateEvidence(SlowPeerLink, suspect, members, $"the peer network is slow: {FormatRoundTrips(links, window)}") with
-            {
-                NeedsBaseline = true,
-            };
+            let finding = CreateFinding(SlowPeerLink, suspect, members, $"the peer network is slow: {FormatRoundTrips(links, window)}")
+            select new DegradationEvidence(finding, GetLinkLatency(suspect, links)) { NeedsBaseline = true, ShowsImpact = true };
 
         bool MayLackCpu(MemberWindow member) => MayBeWaitingForCpu(member, links[0].RoundTrip, window)
-            || LinkOutlierFactor * (member.Metrics.ResponseTime - member.FastestRead) > links[0].RoundTrip;
+            || PeerLink.OutlierFactor * (member.Metrics.ResponseTime - member.FastestRead) > links[0].RoundTrip;
 
         double CountLinks(MemberWindow member) => links.Count(link => link.Connects(member.Endpoint.LastMemberId));
     }
@@ -67,24 +65,35 @@ internal static partial class DegradationCauses
     private static List<PeerLink> FindSlowLinks(ClusterWindow window)
     {
         var links = PeerLink.FindAll(window.State);
-        return links.FindAll(link => link.RoundTrip >= MinSlowRoundTrip && link.RoundTrip >= LinkOutlierFactor * GetUsual(link, window)
-            && 2 * LinkOutlierFactor * link.RoundTrip >= links[0].RoundTrip);
+        return links.FindAll(link => link.RoundTrip >= (PeerLink.OutlierFactor * GetUsual(link, window)).AtLeast(PeerLink.MinSlowRoundTrip)
+            && 2 * PeerLink.OutlierFactor * link.RoundTrip >= links[0].RoundTrip);
     }
 
-    private static TimeSpan? GetUsual(PeerLink link, ClusterWindow window) =>
-        window.Members.Where(member => link.Connects(member.Endpoint.LastMemberId)).Min(member => member.UsualRoundTrip);
+    /// <summary>Returns the higher of the two ends' values. A member records zeros while it waits for its peer to start.</summary>
+    private static TimeSpan GetUsual(PeerLink link, ClusterWindow window) => window.Members
+        .Where(member => link.Connects(member.Endpoint.LastMemberId))
+        .Max(member => member.GetUsualRoundTrip(member.Endpoint.LastMemberId == link.From ? link.To : link.From)) ?? link.RoundTrip;
 
-    /// <summary>The round-trip time stays high for minutes after a fault, so it counts only while requests are slow too.</summary>
-    private static bool WaitsForPeers(MemberWindow member) => !member.HasSlowLocalReads
-        && (member.IsSlow || member.LinearizableRead - member.SerializableRead >= SlowPutHistory.DelayedLatency);
+    private static TimeSpan GetLinkLatency(MemberWindow member, List<PeerLink> links) => links
+        .Where(link => link.Connects(member.Endpoint.LastMemberId)).Select(link => link.RoundTrip).Append(GetQueueDelay(member)).Max();
+
+    /// <summary>
+    /// The round-trip time stays high for minutes after a fault, so it counts only while requests are slow too. A lasting delay becomes the
+    /// probes' baseline, so reads are also compared with two usual round trips: to the leader, and from there to a quorum.
+    /// </summary>
+    private static bool WaitsForPeers(MemberWindow member, List<PeerLink> links, ClusterWindow window)
+    {
+        var limit = (2 * links.Max(link => GetUsual(link, window))) + SlowPutHistory.DelayedLatency;
+        return !member.HasSlowLocalRequests && (member.IsSlow || member.LinearizableRead - member.SerializableRead >= limit);
+    }
 
     private static string? DescribeRoundTrips(MemberWindow member, List<PeerLink> links, ClusterWindow window) =>
-        links.Count > 1 && links.TrueForAll(link => link.Connects(member.Endpoint.LastMemberId)) && WaitsForPeers(member)
+        links.Count > 1 && links.TrueForAll(link => link.Connects(member.Endpoint.LastMemberId)) && WaitsForPeers(member, links, window)
             ? FormatRoundTrips(links, window)
             : null;
 
     private static string FormatRoundTrips(List<PeerLink> links, ClusterWindow window) =>
-        $"round-trip time {PeerLink.Format(links, window.State)} (usual: {Format(links.Min(link => GetUsual(link, window)))})";
+        $"round-trip time {PeerLink.Format(links, window.State)} (usual: up to {Format(links.Max(link => GetUsual(link, window)))})";
 
     /// <summary>
     /// A follower serves a linearizable read like a serializable one, after one exchange with the leader (etcd
@@ -97,20 +106,23 @@ internal static partial class DegradationCauses
         var reads = member.SlowRequests
             .Where(read => read is { Operation: ProbeOperation.Get, Succeeded: true } && read.EndedAt <= member.Metrics.SampledAt).ToList();
         var delay = MemberWindow.GetMedian(reads);
-        return member.IsSlow && reads.Count > 1 && window.Leader is { } leader
-            && window.Members.All(other => other == member || LinkOutlierFactor * other.SlowRequests.Count <= member.SlowRequests.Count)
-            && LinkOutlierFactor * leader.LinearizableRead < delay && LinkOutlierFactor * member.SerializableRead < delay
+        return member is { IsSlow: true, HasSlowLocalRequests: false } && reads.Count > 1 && window.Leader is { } leader
+            && window.Members.All(other => other == member || PeerLink.OutlierFactor * other.SlowRequests.Count <= member.SlowRequests.Count)
+            && PeerLink.OutlierFactor * leader.LinearizableRead < delay && PeerLink.OutlierFactor * member.SerializableRead < delay
             && HasFastDisk(member, delay) && !(member.Metrics.LeaderChanges > 1)
             ? $"linearizable reads through it take up to {Format(reads.Max(read => read.Duration))} (serializable reads: {Format(member.SerializableRead)})"
             : null;
     }
 
-    /// <summary>A member that is cut off loses all its peers each time, and each of them loses only one.</summary>
+    /// <summary>
+    /// A member that is cut off loses all its peers each time, and each of them loses only one. It also loses a peer that is restarted.
+    /// </summary>
     private static string? DescribeDisconnects(MemberWindow member, ClusterWindow window)
     {
         var others = window.Members.Where(other => other != member).ToList();
         var times = others.Count < 2 ? null : member.Metrics.PeerDisconnects / others.Count;
         return times > 1 && others.TrueForAll(other => 3 * other.Metrics.PeerDisconnects <= 2 * member.Metrics.PeerDisconnects)
+            && others.TrueForAll(other => other.Metrics.Uptime > window.State.Probes.TakenAt - member.Metrics.SampledAt + member.Metrics.Window)
             ? $"it lost the connections to its peers {times} times in {FormatDuration(member.Metrics.Window)}"
             : null;
     }

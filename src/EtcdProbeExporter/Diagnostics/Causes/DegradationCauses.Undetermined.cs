@@ -11,13 +11,11 @@ internal static partial class DegradationCauses
     private static IEnumerable<DegradationEvidence> FindSlowRequests(ClusterWindow window) =>
         from finding in window.Findings
         where finding is { Cause: { State: EndpointState.Slow, Action: RemediationAction.Investigate }, IsAlwaysConsequence: false }
-            && window.Members.Any(member => member.Label == finding.Endpoint && member.IsSlow)
-        orderby finding.Endpoint != window.Leader?.Label
-        select new DegradationEvidence(finding with
-        {
-            Evidence = JoinEvidence(finding.Evidence, DescribeRuledOut(window)),
-            DegradedEndpoints = [finding.Endpoint!],
-        });
+        let member = window.FindMember(finding.Endpoint)
+        where member is { IsSlow: true }
+        orderby member != window.Leader
+        let promoted = finding with { Evidence = JoinEvidence(finding.Evidence, DescribeRuledOut(window)), DegradedEndpoints = [member.Label] }
+        select new DegradationEvidence(promoted, GetQueueDelay(member)) { ShowsImpact = true };
 
     /// <summary>Names a resource only if every member has a figure for it.</summary>
     private static string DescribeRuledOut(ClusterWindow window)

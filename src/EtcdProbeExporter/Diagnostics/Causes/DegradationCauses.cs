@@ -29,19 +29,21 @@ internal static partial class DegradationCauses
     public static IReadOnlyList<IReadOnlyList<DegradationEvidence>> FindEvidence(ClusterWindow window) =>
     [
         .. from search in Searches.Index()
-           let found = search.Item(window).Select(evidence => evidence with
-           {
-               Priority = search.Index,
-               DelaysAllWrites = window.IncludesLeaderOrQuorum(evidence.Finding.DegradedEndpoints),
-           }).ToList()
+           let found = search.Item(window).Select(evidence => evidence with { Priority = search.Index }).ToList()
            where found.Count > 0
-           orderby !found[0].AccountsFor(window)
+           orderby !new Attribution(found[0], window).ExplainsSlowestMember
            select found,
     ];
 
-    private static DegradationEvidence CreateEvidence(
+    private static Finding CreateFinding(
         Cause cause, MemberWindow? suspect, IEnumerable<MemberWindow> degraded, string summary, string evidence = "") =>
-        new(Finding.Create(cause, suspect?.Label, summary, evidence) with { DegradedEndpoints = [.. degraded.Select(m => m.Label)] });
+        Finding.Create(cause, suspect?.Label, summary, evidence) with { DegradedEndpoints = [.. degraded.Select(m => m.Label)] };
+
+    /// <summary>
+    /// Returns the latency of a resource for which requests queue without limit. etcd does not measure that queue, so the requests through
+    /// the member itself show its length. A member whose own requests are fast explains nothing.
+    /// </summary>
+    private static TimeSpan GetQueueDelay(MemberWindow member) => member.Delay ?? TimeSpan.Zero;
 
     /// <summary>Lists a latency for each member. The suspect is first and the rest keep their order, so that the text is stable.</summary>
     private static string FormatLatencies(IEnumerable<MemberWindow> members, MemberWindow suspect, Func<MemberWindow, TimeSpan?> get) =>

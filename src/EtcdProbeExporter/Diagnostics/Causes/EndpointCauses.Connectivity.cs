@@ -151,7 +151,7 @@ internal static partial class EndpointCauses
         PresentTense = "is unresponsive",
         PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
-        IsSymptomOf = Symptoms.WhileBrief,
+        Symptom = SymptomKind.BriefOutage,
         StepRunbook = Cause.StartupRunbook,
     };
 

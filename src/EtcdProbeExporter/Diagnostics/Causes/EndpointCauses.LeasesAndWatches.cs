@@ -11,7 +11,7 @@ internal static partial class EndpointCauses
         {
             PresentTense = "is not renewing leases",
             PastTense = "did not renew leases",
-            IsSymptomOf = Symptoms.OnAnyMember,
+            Symptom = SymptomKind.Failure,
         };
 
     // The leader renews leases on behalf of all members (etcd server/lease/lessor.go: only the primary lessor renews).
@@ -43,13 +43,13 @@ internal static partial class EndpointCauses
             PastTense = "did not deliver watch events",
             State = EndpointState.WatchStalled,
             Specificity = Specificity.Vague,
-            IsSymptomOf = Symptoms.OnAnyMember,
+            Symptom = SymptomKind.Failure,
         };
 
     public static readonly Cause WatchStarved = new("watch_starved", AlertCatalog.WatchStarved, RemediationAction.Investigate)
     {
         PresentTense = "is delaying watch events",
         PastTense = "delayed watch events",
-        IsSymptomOf = Symptoms.OnDegradedMember,
+        Symptom = SymptomKind.Stall,
     };
 }

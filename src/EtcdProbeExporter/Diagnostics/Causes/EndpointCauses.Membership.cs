@@ -59,7 +59,7 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, cluster) =>
             endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < CatchUpGracePeriod
                 && cluster.Probes.IsWritable == true && !HasFailedAgain(endpoint),
-        IsSymptomOf = Symptoms.Always,
+        Symptom = SymptomKind.Failure,
         FormatEvidence = EndpointFindings.DescribeFailures,
         Replaces = IsCatchingUpAfterDiskStall,
     };
@@ -74,7 +74,7 @@ internal static partial class EndpointCauses
         State = EndpointState.NoLeader,
         Specificity = Specificity.Consequence,
         Condition = static (endpoint, cluster) => cluster.View.HasLeader == true && HasRegainedLeader(endpoint),
-        IsSymptomOf = Symptoms.Always,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause PartitionedFromPeers =
@@ -88,7 +88,7 @@ internal static partial class EndpointCauses
             Condition = static (endpoint, cluster) => cluster.View is { HasLeader: true, Leader: { } leader }
                 && endpoint.Probes.Storage?.Samples is [var previous, var current]
                 && !current.HasReceivedHeartbeatsSince(previous, leader.MemberId),
-            IsSymptomOf = Symptoms.WhileBrief,
+            Symptom = SymptomKind.BriefOutage,
         };
 
     // A partition and a disk that stalled during an election look the same without the member's metrics.
@@ -99,7 +99,7 @@ internal static partial class EndpointCauses
         State = EndpointState.NoLeader,
         Specificity = Specificity.Vague,
         Condition = static (_, cluster) => cluster.View.HasLeader == true,
-        IsSymptomOf = Symptoms.OnAnyMember,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Investigate)

@@ -41,7 +41,7 @@ internal static partial class EndpointCauses
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
         IsPartial = true,
         FormatEvidence = static (endpoint, cluster) => StallMessages.DescribeSlowEndpoint(endpoint, cluster).Evidence,
-        IsSymptomOf = Symptoms.Always,
+        Symptom = SymptomKind.Slowness,
     };
 
     public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)

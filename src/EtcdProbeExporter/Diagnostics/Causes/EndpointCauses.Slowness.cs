@@ -17,12 +17,13 @@ internal static partial class EndpointCauses
         RequiredEvidence = "The last three probes of every operation succeeded, and none of the puts took a second.",
         PresentTense = "was slow and is recovering",
         PastTense = "was slow",
+        NoticePeriod = TimeSpan.MaxValue,
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Condition = static (endpoint, _) => !HasFailedAgain(endpoint) && !endpoint.Probes.SlowPuts.IsStillSlow
             && endpoint.Probes.Operations.All(operation => operation.InFlightDuration < MaxInFlightWhileRecovering
                 && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
-        IsSymptomOf = Symptoms.Always,
+        Symptom = SymptomKind.Slowness,
     };
 
     public static readonly Cause SlowClientNetwork =
@@ -33,7 +34,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Slow,
             Specificity = Specificity.Vague,
             Condition = IsClientNetworkSlow,
-            IsSymptomOf = Symptoms.Always,
+            Symptom = SymptomKind.Slowness,
         };
 
     // A write through any member waits for the disk of a slow leader.
@@ -45,7 +46,7 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Consequence,
         Condition = static (endpoint, cluster) => cluster.View.Leader?.Endpoint is { } leader && leader != endpoint.Label
             && cluster.FindEndpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
-        IsSymptomOf = Symptoms.Always,
+        Symptom = SymptomKind.Slowness,
     };
 
     public static readonly Cause SlowPeerNetwork =
@@ -56,7 +57,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Slow,
             Specificity = Specificity.Vague,
             Condition = IsSlowDespiteFastDisks,
-            IsSymptomOf = Symptoms.Always,
+            Symptom = SymptomKind.Slowness,
         };
 
     public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
@@ -65,7 +66,7 @@ internal static partial class EndpointCauses
         PastTense = "was slow",
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
-        IsSymptomOf = Symptoms.Always,
+        Symptom = SymptomKind.Slowness,
     };
 
     /// <summary>Returns the cause for slow puts through an endpoint whose state is still healthy.</summary>

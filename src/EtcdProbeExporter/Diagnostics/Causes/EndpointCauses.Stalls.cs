@@ -15,10 +15,11 @@ internal static partial class EndpointCauses
         PresentTense = "responds to heartbeats but does not append entries",
         PastTense = "responded to heartbeats but did not append entries",
         ShortText = "not appending entries",
+        IsMatchedByRules = true,
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Wal, StallLocation.Undetermined],
         Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true },
-        IsSymptomOf = Symptoms.OnDegradedMember,
+        Symptom = SymptomKind.Stall,
     };
 
     // Without the member's metrics, a stopped raft index looks the same whether the disk is stalled or no entries arrive.
@@ -29,7 +30,7 @@ internal static partial class EndpointCauses
         ShortText = "raft index stopped",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Wal],
-        IsSymptomOf = Symptoms.OnDegradedMember,
+        Symptom = SymptomKind.Stall,
     };
 
     public static readonly Cause DiskStalled =
@@ -43,7 +44,7 @@ internal static partial class EndpointCauses
             StallLocations = [StallLocation.Wal, StallLocation.Disk],
             Condition = static (endpoint, _) => endpoint.Stall == StallLocation.Disk || IsWalWriteBlocked(endpoint.Probes),
             Replaces = IsStillDiskStall,
-            IsSymptomOf = Symptoms.WhileFsyncsComplete,
+            Symptom = SymptomKind.BlockedWal,
         };
 
     // A long transaction, a snapshot, a defragmentation and a hung disk all block the backend. A stop would prolong the first three.
@@ -54,7 +55,7 @@ internal static partial class EndpointCauses
         ShortText = "backend blocked",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Backend, StallLocation.Database, StallLocation.Disk],
-        IsSymptomOf = Symptoms.OnDegradedMember,
+        Symptom = SymptomKind.Stall,
     };
 
     public static readonly Cause WritesTimeOutOnPeerNetwork =
@@ -67,7 +68,7 @@ internal static partial class EndpointCauses
             StallLocations = [StallLocation.Undetermined],
             Specificity = Specificity.Vague,
             Condition = IsSlowDespiteFastDisks,
-            IsSymptomOf = Symptoms.OnAnyMember,
+            Symptom = SymptomKind.Failure,
             FormatEvidence = EndpointFindings.DescribeFailures,
         };
 
@@ -78,7 +79,7 @@ internal static partial class EndpointCauses
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Undetermined],
         Specificity = Specificity.Vague,
-        IsSymptomOf = Symptoms.OnAnyMember,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause ApplyStalled = new("applies_nothing", AlertCatalog.EndpointWriteStalled, RemediationAction.Investigate)
@@ -86,7 +87,7 @@ internal static partial class EndpointCauses
         PresentTense = "persists entries but does not apply them",
         PastTense = "persisted entries but did not apply them",
         State = EndpointState.ApplyStalled,
-        IsSymptomOf = Symptoms.OnDegradedMember,
+        Symptom = SymptomKind.Stall,
     };
 
     public static readonly Cause Defragmenting = new("defragmenting", AlertCatalog.EndpointDown, RemediationAction.Wait)
@@ -102,7 +103,7 @@ internal static partial class EndpointCauses
         PresentTense = "is not serving linearizable reads",
         PastTense = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
-        IsSymptomOf = Symptoms.OnAnyMember,
+        Symptom = SymptomKind.Failure,
     };
 
     /// <summary>

@@ -7,6 +7,32 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 // Causes for a member that has been started but does not serve clients, or does not stay up.
 internal static partial class EndpointCauses
 {
+    // The member serves no clients until it has applied the snapshot (etcd server/embed/serve.go waits for ReadyNotify).
+    public static readonly Cause CatchingUp = new("catching_up", AlertCatalog.EndpointDown, RemediationAction.Investigate)
+    {
+        RequiredEvidence = "The leader is sending the member a snapshot, or the member is a new learner that has not responded yet.",
+        PresentTense = "is catching up",
+        PastTense = "was catching up",
+        ShortText = "catching up",
+        State = EndpointState.Unresponsive,
+        Condition = IsReceivingSnapshot,
+
+        // When the member begins to respond, its earlier writes are still timing out.
+        Replaces = static (_, context) => IsReceivingSnapshot(context.Endpoint, context.State)
+            && context.Endpoint is { State: EndpointState.WriteStalled, PreviousState: EndpointState.Unresponsive },
+        FormatEvidence = static (endpoint, cluster) => IsReceivingSnapshot(endpoint, cluster)
+            ? "the leader is sending it a snapshot"
+            : "the new learner has not responded to a request yet",
+    };
+
+    // A learner has no vote and no clients. Its first requests pass through several states while they time out or complete.
+    public static readonly Cause LearnerCatchingUp = CatchingUp with
+    {
+        State = null,
+        NoticePeriod = Cause.JoinDuration,
+        Replaces = static (cause, context) => !cause.IsConnectionFailure && !cause.IsExporterSide && IsNewLearner(context.Endpoint, context.State),
+    };
+
     // The peer port shows only that the process runs. Without the member's metrics, the other members must show that it has not joined.
     public static readonly Cause NotJoined = new("not_joined", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
@@ -49,9 +75,22 @@ internal static partial class EndpointCauses
         State = EndpointState.Unreachable,
         Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
             && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
-        Replaces = static (cause, context) => cause == Flapping && context.Endpoint.Restarts.IsRepeated,
+        Replaces = static (cause, context) => cause == Flapping && context.Endpoint.Restarts.IsRepeated
+            && !MayBeRollingRestarts(context.Endpoint, context.State),
         StepRunbook = Cause.StartupRunbook,
     };
+
+    public static readonly Cause RestartedInTurn = RestartingRepeatedly with
+    {
+        State = null,
+        NoticePeriod = TimeSpan.MaxValue,
+        Replaces = static (cause, context) => cause == Flapping && MayBeRollingRestarts(context.Endpoint, context.State),
+    };
+
+    /// <summary>Whether another member was restarted in turn with this one. A crash loop soon has one exit more than this allows.</summary>
+    public static bool MayBeRollingRestarts(EndpointHealth endpoint, ClusterState state) =>
+        endpoint.Restarts.Exits == RestartHistory.MinRepeatedExits
+        && state.Endpoints.Any(other => other.Label != endpoint.Label && other.Restarts.Exits >= endpoint.Restarts.Exits - 1);
 
     /// <summary>Whether the cause shows that the member's process has exited, but not why.</summary>
     private static bool IsUnexplainedExit(Cause cause) => cause == Down || cause == RestartingRepeatedly || cause == RefusingClients;
@@ -62,6 +101,14 @@ internal static partial class EndpointCauses
     /// </summary>
     private static bool MayBeStarting(EndpointHealth endpoint) =>
         endpoint is { PreviousState: EndpointState.Unreachable, Probes.AcceptsConnections: true };
+
+    private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.View.FindMember(endpoint.Probes) is var (id, _)
+        && cluster.FindEndpoint(cluster.View.Leader?.Endpoint)?.Probes.Metrics?.SnapshotReceivers.Contains(id) == true;
+
+    private static bool IsNewLearner(EndpointHealth endpoint, ClusterState cluster) =>
+        endpoint is { Progress: null, PreviousState: not EndpointState.Learner, State: not EndpointState.Foreign }
+        && cluster.View.MemberList?.FirstOrDefault(endpoint.PointsTo) is { IsLearner: true };
 
     private static bool IsRefusing(EndpointHealth endpoint) => HasProblem(endpoint, ConnectionProblem.ConnectionRefused);
 

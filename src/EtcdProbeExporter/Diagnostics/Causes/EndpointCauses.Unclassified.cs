@@ -29,6 +29,6 @@ internal static partial class EndpointCauses
     {
         PresentTense = "is flapping",
         PastTense = "was flapping",
-        IsSymptomOf = Symptoms.OnAnyMember,
+        Symptom = SymptomKind.Failure,
     };
 }

@@ -43,6 +43,7 @@ internal static partial class EndpointCauses
             Unreachable,
 
             // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
+            CatchingUp,
             NotJoined,
             RunningNotServing,
             UnresponsiveNetworkPath,
@@ -126,6 +127,8 @@ internal static partial class EndpointCauses
             // These causes have no state, so Find never selects them. The checks that detect them refer to them directly. If two share
             // an alert, Cause.FromRecordedFault uses the first for a fault that was recorded without a cause.
             Flapping,
+            LearnerCatchingUp,
+            RestartedInTurn,
             HashMismatchWithoutAlarm,
             LeasesNotRenewed,
             LeasesWaitingForLeader,
@@ -158,9 +161,13 @@ internal static partial class EndpointCauses
         }
 
         var context = new CauseContext(endpoint, state, memory, exporterFindings);
-        return Array.Find(ByPriority, better => better.Replaces?.Invoke(cause, context) == true) is { } replacement
-            ? finding with { Cause = replacement, Summary = EndpointFindings.Describe(replacement, endpoint, state).Summary }
-            : finding;
+        if (Array.Find(ByPriority, better => better.Replaces?.Invoke(cause, context) == true) is not { } replacement)
+        {
+            return finding;
+        }
+
+        var (summary, evidence) = EndpointFindings.Describe(replacement, endpoint, state);
+        return Finding.CreateFault(replacement, finding.Endpoint, summary, replacement.FormatEvidence is null ? finding.Evidence : evidence);
     }
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>

@@ -10,6 +10,9 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// </summary>
 internal static class LatentCauses
 {
+    /// <summary>The members are queried at different times, so their responses differ for a few probe intervals after every change.</summary>
+    private static readonly TimeSpan MembershipChangeDuration = TimeSpan.FromMinutes(1);
+
     public static readonly Cause CertificateExpiring =
         new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate)
         {
@@ -58,9 +61,13 @@ internal static class LatentCauses
             StepRunbook = Cause.StartupRunbook,
         };
 
+    // Unlike a voting member, a learner does not raise the quorum size.
+    public static readonly Cause LearnerNeverStarted = NeverStarted with { NoticePeriod = Cause.JoinDuration };
+
     public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait)
     {
         RequiredEvidence = "A member and the member list disagree on whether it is a learner.",
+        NoticePeriod = MembershipChangeDuration,
     };
 
     public static readonly Cause DuplicateMember =
@@ -72,6 +79,7 @@ internal static class LatentCauses
     public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Investigate)
     {
         RequiredEvidence = "The members report different member lists, or the list exceeds the discovery limit.",
+        NoticePeriod = MembershipChangeDuration,
     };
 
     public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Investigate)

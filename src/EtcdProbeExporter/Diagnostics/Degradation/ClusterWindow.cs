@@ -13,8 +13,11 @@ internal sealed record ClusterWindow(ClusterState State, IReadOnlyList<Finding> 
 
     public Instant Start { get; init; }
 
-    /// <summary>When the latest outage ended. Earlier slow requests and elections are attributed to that outage.</summary>
-    public Instant OutageEndedAt { get; init; }
+    /// <summary>The probe timeout.</summary>
+    public TimeSpan Timeout { get; init; }
+
+    /// <summary>When an outage last began or ended. Earlier slow requests and elections are attributed to that outage.</summary>
+    public Instant OutageChangedAt { get; init; }
 
     /// <summary>The time after which an event shows that a pattern has not ended.</summary>
     public Instant OngoingAfter { get; init; }
@@ -23,14 +26,16 @@ internal sealed record ClusterWindow(ClusterState State, IReadOnlyList<Finding> 
     public bool IsSlow => Members.Any(member => member.IsSlow);
 
     /// <summary>The median duration of the slow requests through the slowest member, or null if no request was slow lately.</summary>
-    public TimeSpan? Delay => Members.Where(member => member.SlowRequests.Any(request => request.EndedAt >= OngoingAfter))
-        .Max(member => MemberWindow.GetMedian(member.SlowRequests));
+    public TimeSpan? Delay => Members.Max(member => member.Delay);
 
-    public MemberWindow? Leader => Members.FirstOrDefault(member => member.Label == State.View.Leader?.Endpoint);
+    public MemberWindow? Leader => FindMember(State.View.Leader?.Endpoint);
 
-    /// <summary>Returns whether no write can commit without one of the endpoints.</summary>
+    public MemberWindow? FindMember(string? endpoint) => Members.FirstOrDefault(member => member.Label == endpoint);
+
+    /// <summary>Returns whether no write can commit without one of the endpoints, or none could until a recent election.</summary>
     public bool IncludesLeaderOrQuorum(IReadOnlyList<string> endpoints) =>
-        endpoints.Contains((State.View.Leader ?? State.PreviousLeader)?.Endpoint)
+        endpoints.Contains(State.View.Leader?.Endpoint)
+        || (endpoints.Contains(State.PreviousLeader?.Endpoint) && (State.LeaderSince is not { } since || State.TakenAt - since < 3 * Timeout))
         || Members.Count(member => member.Endpoint.IsResponding && !endpoints.Contains(member.Label)) < State.View.QuorumSize;
 
     /// <summary>

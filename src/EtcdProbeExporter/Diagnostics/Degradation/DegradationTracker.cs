@@ -15,18 +15,17 @@ internal sealed record DegradationTracker
 {
     public static readonly DegradationTracker None = new();
 
-    /// <summary>The evidence for the degradation that is being reported, or null if there is none.</summary>
-    public DegradationEvidence? Current { get; private init; }
-
-    /// <summary>The earliest time at which <see cref="Current"/> can have had symptoms.</summary>
-    public Instant SymptomsSince { get; private init; }
+    /// <summary>The degradation that is being reported, and what it explains. Null if there is none.</summary>
+    public Attribution? Current { get; private init; }
 
     private TrackedDegradation? Tracked { get; init; }
+
+    private RoutineFilter Filter { get; init; } = RoutineFilter.None;
 
     /// <summary>The number of endpoints that had an outage in the previous evaluation.</summary>
     private int OutageCount { get; init; }
 
-    private Instant OutageEndedAt { get; init; }
+    private Instant OutageChangedAt { get; init; }
 
     /// <summary>Each endpoint's first measurements in the degradation. A long degradation would become usual in the later ones.</summary>
     private ImmutableDictionary<string, MemberMetricsSummary> Baselines { get; init; } =
@@ -37,29 +36,39 @@ internal sealed record DegradationTracker
     {
         var now = state.Probes.TakenAt;
         var outages = findings.Where(finding => IsOutage(finding, state)).Select(finding => finding.Endpoint).Distinct().ToList();
-        var next = this with { OutageCount = outages.Count, OutageEndedAt = outages.Count < OutageCount ? now : OutageEndedAt };
+        var next = this with { OutageCount = outages.Count, OutageChangedAt = outages.Count != OutageCount ? now : OutageChangedAt };
         if (Current is null && !findings.Exists(finding => MayShowDegradation(finding, outages)) && !HasRecentElection(state, timing))
         {
             return (next, findings);
         }
 
         var window = next.CreateWindow(state, findings, outages, timing);
-        var tracked = TrackedDegradation.Update(Tracked, DegradationCauses.FindEvidence(window), now, timing);
+        var (filter, found) = Filter.Apply(DegradationCauses.FindEvidence(window), window, timing);
+        var tracked = TrackedDegradation.Update(Tracked, found, now, timing);
         if (tracked?.IsActive(now, timing) != true || (tracked.Evidence.Finding.Endpoint is { } label && state.FindEndpoint(label) is null))
         {
-            return (next with { Tracked = tracked, Current = null, Baselines = Baselines.Clear() }, findings);
+            return (next with { Filter = filter, Tracked = tracked, Current = null, Baselines = Baselines.Clear() }, findings);
         }
 
-        var evidence = tracked.Evidence with { IsStale = now - tracked.LastSeenAt >= timing.Confirmation };
+        var evidence = tracked.Evidence;
+        var attribution = new Attribution(evidence, window)
+        {
+            EarliestSymptomAt = tracked.Since - timing.EvidenceDelay,
+            IsStale = now - tracked.LastSeenAt >= timing.Confirmation,
+        };
         var others = findings.FindAll(finding => !evidence.Repeats(finding));
-        var consequences = evidence.AccountsFor(window) ? FindConsequences(evidence, others, state) : [];
-        tracked = consequences.Concat(findings.Except(others)).Any(f => f.IsFault) ? tracked with { LastFaultAt = now } : tracked;
+        var consequences = FindConsequences(attribution, others, state);
+        var hasFault = consequences.Concat(findings.Except(others)).Any(finding => finding.IsFault);
+
+        // The degradation keeps its incident open between two faults, but it must not become the cause of an unrelated outage.
+        var hasOtherFault = others.Except(consequences).Any(finding => finding is { IsFault: true, Level: Severity.Critical });
+        tracked = tracked with { LastFaultAt = hasFault ? now : hasOtherFault ? null : tracked.LastFaultAt };
         var root = CreateFinding(tracked, consequences, now, timing);
         next = next with
         {
+            Filter = filter,
             Tracked = tracked,
-            Current = evidence,
-            SymptomsSince = tracked.Since - timing.Window,
+            Current = attribution,
             Baselines = window.Members.Where(member => evidence.NeedsBaseline && member.UsualActivity is not null)
                 .ToImmutableDictionary(member => member.Label, member => member.Baseline ?? member.Metrics),
         };
@@ -68,7 +77,7 @@ internal sealed record DegradationTracker
 
     /// <summary>Spares a cluster that is healthy, or only lacks a member, the cost of building a window.</summary>
     private static bool MayShowDegradation(Finding finding, List<string?> outages) =>
-        finding.AlertsIfLasting || (finding is { Cause.IsSymptomOf: not null, Endpoint: not null } && !outages.Contains(finding.Endpoint));
+        finding.AlertsIfLasting || (finding is { Cause.Symptom: not SymptomKind.None, Endpoint: not null } && !outages.Contains(finding.Endpoint));
 
     private static bool HasRecentElection(ClusterState state, DegradationTiming timing) =>
         state.RecentElections is [.., var last] && state.Probes.TakenAt - last < timing.Window;
@@ -81,7 +90,7 @@ internal sealed record DegradationTracker
     private ClusterWindow CreateWindow(ClusterState state, List<Finding> findings, List<string?> outages, DegradationTiming timing)
     {
         var now = state.Probes.TakenAt;
-        var (start, ongoingAfter) = (Instant.Max(OutageEndedAt, now - timing.Window), now - timing.Confirmation);
+        var (start, ongoingAfter) = (Instant.Max(OutageChangedAt, now - timing.Window), now - timing.Confirmation);
         var members = state.Endpoints.Where(e => e.State != EndpointState.Foreign).DistinctBy(e => (object?)e.LastMemberId ?? e.Label)
             .Select(e => MemberWindow.Create(e, state, outages.Contains(e.Label) ? now : start, ongoingAfter) with
             {
@@ -90,15 +99,16 @@ internal sealed record DegradationTracker
         return new ClusterWindow(state, findings, [.. members])
         {
             Start = start,
-            OutageEndedAt = OutageEndedAt,
+            Timeout = timing.Timeout,
+            OutageChangedAt = OutageChangedAt,
             OngoingAfter = ongoingAfter,
         };
     }
 
     /// <summary>A lost quorum and the like follow from the degradation only if no member has failed for another reason.</summary>
-    private static List<Finding> FindConsequences(DegradationEvidence evidence, List<Finding> findings, ClusterState state)
+    private static List<Finding> FindConsequences(Attribution attribution, List<Finding> findings, ClusterState state)
     {
-        var explained = findings.FindAll(finding => evidence.Explains(finding, state));
+        var explained = findings.FindAll(finding => attribution.Explains(finding, state));
         return findings.Except(explained).Any(finding => finding is { IsFault: true, IsAlwaysConsequence: false })
             ? explained.FindAll(finding => !finding.IsAlwaysConsequence)
             : explained;

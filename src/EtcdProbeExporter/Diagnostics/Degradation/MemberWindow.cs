@@ -22,10 +22,11 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
 
     public ClientActivity? UsualActivity => Baseline?.UsualActivity ?? Metrics.UsualActivity;
 
-    public TimeSpan? UsualRoundTrip => Baseline?.UsualPeerRoundTrip ?? Metrics.UsualPeerRoundTrip;
-
     /// <summary>The puts and linearizable reads in the window that were slow, timed out or found no leader.</summary>
     public IReadOnlyList<ProbeResult> SlowRequests { get; private init; } = [];
+
+    /// <summary>The median duration of the slow requests, or null if none was slow lately.</summary>
+    public TimeSpan? Delay { get; private init; }
 
     /// <summary>Whether slow requests are a pattern that has not ended.</summary>
     public bool IsSlow { get; private init; }
@@ -36,11 +37,11 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
     /// <summary>The median latency of the last three serializable reads, which the member serves alone.</summary>
     public TimeSpan? SerializableRead { get; private init; }
 
-    /// <summary>The fastest of those serializable reads. It is an upper bound of the round-trip time from the exporter.</summary>
+    /// <summary>The faster of the last two serializable reads. It is an upper bound of the current round-trip time from the exporter.</summary>
     public TimeSpan? FastestRead { get; private init; }
 
-    /// <summary>Whether serializable reads, which no peer can delay, were slow over a quarter as often as the other requests.</summary>
-    public bool HasSlowLocalReads { get; private init; }
+    /// <summary>Whether serializable reads and status requests, which no peer can delay, were slow a quarter as often as the others.</summary>
+    public bool HasSlowLocalRequests { get; private init; }
 
     /// <param name="start">The start of the window.</param>
     /// <param name="ongoingAfter">The time after which a slow request shows that the pattern has not ended.</param>
@@ -48,16 +49,20 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
     {
         var (gets, localGets) = (GetResults(ProbeOperation.Get), GetResults(ProbeOperation.GetLocal));
         var (usualGet, usualLocalGet) = (GetFastest(gets) ?? TimeSpan.Zero, GetFastest(localGets) ?? TimeSpan.Zero);
+        var networkDelay = endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last?.BaselineLatency ?? TimeSpan.Zero;
         var slow = GetResults(ProbeOperation.Put).Where(put => IsSlowRequest(put, put.BaselineLatency))
-            .Concat(gets.Where(get => IsSlowRequest(get, 2 * usualGet))).ToList();
+            .Concat(gets.Where(get => IsSlowRequest(get, 2 * usualGet.AtLeast(networkDelay)))).ToList();
+        var slowLocal = localGets.Concat(GetResults(ProbeOperation.Status)).Count(request => IsSlowRequest(request, 2 * usualLocalGet));
+        var isOngoing = slow.Exists(request => request.EndedAt >= ongoingAfter);
         return new MemberWindow(endpoint, DisplayFormat.GetShortName(endpoint.Probes, state.View))
         {
             SlowRequests = slow,
-            IsSlow = slow.Count >= (state.IsSingleCheck ? 2 : SlowPutHistory.MinRepeated) && slow.Exists(r => r.EndedAt >= ongoingAfter),
+            Delay = isOngoing ? GetMedian(slow) : null,
+            IsSlow = isOngoing && slow.Count >= (state.IsSingleCheck ? 2 : SlowPutHistory.MinRepeated),
             LinearizableRead = GetMedian(gets.TakeLast(3)),
             SerializableRead = GetMedian(localGets.TakeLast(3)),
-            FastestRead = GetFastest(localGets.TakeLast(3)),
-            HasSlowLocalReads = 4 * localGets.Count(get => IsSlowRequest(get, 2 * usualLocalGet)) > slow.Count,
+            FastestRead = GetFastest(localGets.TakeLast(2)),
+            HasSlowLocalRequests = slowLocal > 0 && 4 * slowLocal >= slow.Count,
         };
 
         static TimeSpan? GetFastest(IEnumerable<ProbeResult> results) => results.Where(r => r.Succeeded).Min(r => (TimeSpan?)r.Duration);
@@ -70,6 +75,10 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
             _ => result.Failure is FailureReason.Timeout or FailureReason.NoLeader or FailureReason.LeaderChanged,
         };
     }
+
+    /// <summary>Returns the usual round-trip time that the member has measured to a peer, or null if there is none.</summary>
+    public TimeSpan? GetUsualRoundTrip(ulong peerId) =>
+        (Baseline?.PeerRoundTrips ?? []).Concat(Metrics.PeerRoundTrips).FirstOrDefault(peer => peer.PeerId == peerId)?.Usual;
 
     /// <summary>Returns the median duration, or null if there is no result.</summary>
     public static TimeSpan? GetMedian(IEnumerable<ProbeResult> results) =>

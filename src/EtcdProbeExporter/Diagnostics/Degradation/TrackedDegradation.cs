@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Diagnostics.Degradation;
 /// One degradation, followed from one evaluation to the next. It keeps the diagnosis stable while the evidence is intermittent.
 /// </summary>
 /// <param name="Evidence">The latest evidence for the current cause and member.</param>
-/// <param name="Since">When the degradation began.</param>
+/// <param name="Since">When the evidence for that cause was first found.</param>
 /// <param name="LastSeenAt">When <paramref name="Evidence"/> was found.</param>
 internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant Since, Instant LastSeenAt)
 {
@@ -51,21 +51,27 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant 
 
         if (tracked.YieldsTo(best, isStillFound: support is not null, hasLasted: now - since >= timing.Confirmation, timing))
         {
-            return tracked with { Evidence = best, LastSeenAt = now, Challenger = null };
+            var isSameCause = best.Cause.Name == tracked.Evidence.Cause.Name || !tracked.Evidence.HasKnownCause;
+            return tracked with { Evidence = best, Since = isSameCause ? tracked.Since : since, LastSeenAt = now, Challenger = null };
         }
 
         return (support is null ? tracked : tracked.Continue(support, now, timing)) with { Challenger = (best, since) };
     }
 
-    /// <summary>Whether the degradation is reported, because its quiet period has not passed.</summary>
+    /// <summary>Whether the quiet period has not passed.</summary>
     public bool IsActive(Instant now, DegradationTiming timing) => now - LastSeenAt < GetQuietPeriod(timing);
 
     /// <summary>
     /// Returns the time without evidence after which the degradation is over. It is short for a hiccup, and outlasts the pauses of a
     /// recurring fault.
     /// </summary>
-    public TimeSpan GetQuietPeriod(DegradationTiming timing) =>
-        Duration < timing.Confirmation ? timing.Confirmation : (2 * LongestGap).AtLeast(timing.Window).AtMost(timing.Retention);
+    public TimeSpan GetQuietPeriod(DegradationTiming timing)
+    {
+        var hasReturned = LongestGap >= timing.ShortQuietPeriod;
+        return Duration < (hasReturned ? timing.Confirmation : DegradationTiming.Lasting)
+            ? timing.ShortQuietPeriod
+            : (2 * LongestGap).AtLeast(timing.Window).AtMost(timing.Retention);
+    }
 
     /// <summary>Whether other evidence, which is the best in this evaluation, becomes the diagnosis.</summary>
     private bool YieldsTo(DegradationEvidence other, bool isStillFound, bool hasLasted, DegradationTiming timing)

@@ -94,8 +94,8 @@ public sealed class DegradationCauseTests
     [Fact]
     public void Steady_distance_between_the_members_is_not_a_degradation()
     {
-        var member = new SimulatedMember(0.09, 0.16) { Metrics = WithPeers((1, 0.16)) with { UsualPeerRoundTrip = Seconds(0.15) } };
-        var leader = Healthy with { Metrics = Normal with { UsualPeerRoundTrip = Seconds(0.15) } };
+        var distant = WithPeers((1, 0.16)).PeerRoundTrips[0] with { Usual = Seconds(0.15) };
+        var (leader, member) = (Healthy, new SimulatedMember(0.09, 0.16) { Metrics = Normal with { PeerRoundTrips = [distant] } });
 
         new SimulatedCluster(leader, member, member).Run(30, leader, member, member)[^1].FirstStep.Should().BeNull();
     }

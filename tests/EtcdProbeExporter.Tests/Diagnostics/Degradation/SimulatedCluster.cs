@@ -45,7 +45,7 @@ internal sealed class SimulatedCluster
         TimeSinceFsync = TimeSpan.Zero,
         ResponseTime = Seconds(0.01),
         LatestResponseTime = Seconds(0.01),
-        UsualPeerRoundTrip = Seconds(0.001),
+        Uptime = Seconds(3600),
         RecentActivity = Idle,
         UsualActivity = Idle,
         LeaderChanges = 0,

@@ -1,0 +1,32 @@
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Etcd.Sampling;
+
+/// <summary>The round-trip time from a member to one peer. It has at least one observation.</summary>
+/// <remarks>
+/// etcd measures it every four seconds, and keeps a moving average with a weight of 1/8 that starts at zero (xiang90/probing status.go).
+/// Each of its two probers records that average five seconds after the start, and then every 30 seconds (etcd
+/// server/etcdserver/api/rafthttp/probing_status.go).
+/// </remarks>
+/// <param name="IsSinceStart">Whether the latency covers the life of the process, because the window has no observation.</param>
+internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, bool IsSinceStart = false)
+{
+    private const double AverageWeight = 1.0 / 8;
+    private const double MeasurementsPerRecord = 30.0 / 4;
+    private const int ObservationsPerRecord = 2;
+
+    /// <summary>The usual round-trip time since the process started. A recent fault barely changes it. It errs on the high side.</summary>
+    public TimeSpan Usual { get; init; }
+
+    /// <summary>Creates the round-trip time from all observations since the process started.</summary>
+    public static PeerRoundTrip SinceStart(ulong peerId, LatencyHistogram latency)
+    {
+        // The usual value is the first quartile. In a young process, that is an early record, which is only a part of the real time.
+        var recordsBefore = Math.Ceiling(latency.Count / 4.0 / ObservationsPerRecord) - 1;
+        var part = 1 - Math.Pow(1 - AverageWeight, 1 + (recordsBefore * MeasurementsPerRecord));
+        return new PeerRoundTrip(peerId, latency, IsSinceStart: true) { Usual = latency.Usual!.Value / part };
+    }
+
+    /// <summary>Returns the part of the round-trip time that is due to distance, because it has always been there.</summary>
+    public TimeSpan GetDistance() => Usual.AtMost(Latency.Mean!.Value);
+}

@@ -1,0 +1,23 @@
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>The ways in which a cause can be the symptom of a degradation. <see cref="Degradation.Attribution"/> tests them.</summary>
+internal enum SymptomKind
+{
+    /// <summary>No degradation explains the cause.</summary>
+    None,
+
+    /// <summary>Requests are slow.</summary>
+    Slowness,
+
+    /// <summary>Requests fail, or the leader is lost. A degraded leader can cause that on every member.</summary>
+    Failure,
+
+    /// <summary>A stall inside a member, which only that member's own lack of a resource explains.</summary>
+    Stall,
+
+    /// <summary>A blocked WAL. A very slow disk looks hung between two fsyncs.</summary>
+    BlockedWal,
+
+    /// <summary>A fault of the degraded member that is an outage of its own if it lasts.</summary>
+    BriefOutage,
+}

@@ -1,0 +1,47 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// Notes a leader that has always been far from the other members. Nothing is degraded, but every write would be faster with another leader.
+/// </summary>
+internal static class DistantLeaderFinding
+{
+    public static IEnumerable<Finding> Evaluate(ClusterState state)
+    {
+        if (state.View is not { Leader: { } leader, Voters: { Count: > 2 } voters }
+            || state.FindEndpoint(leader.Endpoint) is not { } endpoint
+            || GetDistanceToQuorum(endpoint, voters) is not { } distance
+            || 2 * distance < SlowPutHistory.DelayedLatency) // A write through a follower takes two round trips.
+        {
+            return [];
+        }
+
+        var nearest = voters.Where(voter => voter.Endpoint is { IsHealthy: true })
+            .Select(voter => (voter.DisplayName, Distance: GetDistanceToQuorum(voter.Endpoint!, voters) ?? distance))
+            .Append((DisplayName: "", Distance: distance))
+            .MinBy(voter => voter.Distance);
+        var text = $"the leader {MemberNames.Format(leader, state.View.MemberList)} is far from the other members: every write waits "
+            + $"{DisplayFormat.FormatRoundedLatency(distance)} for a quorum. {nearest.DisplayName} is closer to one, so moving leadership "
+            + "there (etcdctl move-leader) would make writes faster";
+        return distance >= PeerLink.OutlierFactor * nearest.Distance ? [Finding.CreateNote(AlertCatalog.PeerNetworkSlow, endpoint.Label, text)] : [];
+    }
+
+    /// <summary>Returns the distance to the farthest of the nearest voting peers that complete a quorum, or null if it is unknown.</summary>
+    private static TimeSpan? GetDistanceToQuorum(EndpointHealth member, IReadOnlyList<Voter> voters) => voters
+        .Where(peer => peer is { IsResponding: true, Endpoint: not null } && peer.Member.Id != member.LastMemberId)
+        .Select(peer => GetDistance(member, peer.Endpoint!))
+        .Where(distance => distance is not null)
+        .Order()
+        .ElementAtOrDefault((voters.Count / 2) - 1);
+
+    /// <summary>Returns the higher of the two ends' values, because the value of a member that has just started is too low.</summary>
+    private static TimeSpan? GetDistance(EndpointHealth first, EndpointHealth second) =>
+        new[] { GetMeasuredDistance(first, second), GetMeasuredDistance(second, first) }.Max();
+
+    private static TimeSpan? GetMeasuredDistance(EndpointHealth from, EndpointHealth to) =>
+        from.Probes.Metrics?.PeerRoundTrips.FirstOrDefault(peer => peer.PeerId == to.LastMemberId)?.GetDistance();
+}

@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Recorder.Diagnoses;
+using static EtcdProbeExporter.Tests.Diagnostics.Scorecard.Replay;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
+
+/// <summary>
+/// One thing that the exporter must or must not say during a scenario. Times are seconds since the onset. A step is a cause and a member,
+/// such as "down m2". Steps and texts are regular expressions.
+/// </summary>
+/// <param name="FindViolation">Returns what was wrong, or null if the expectation holds.</param>
+internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
+{
+    /// <summary>A single short event must be over this many seconds after its end.</summary>
+    private const int MaxLingering = 30;
+
+    public static Expectation NeverWarns { get; } = IsHealthy(from: double.MinValue);
+
+    public static Expectation OpensNoIncident { get; } = Always("there is no incident", e => e.Report.Incidents.Count == 0);
+
+    /// <summary>The cluster is healthy from 30 seconds after the end of the operation or fault.</summary>
+    public static Expectation IsOverSoon { get; } = new(replay =>
+        IsHealthy(from: replay.Marks[InputRecording.End] + MaxLingering).FindViolation(replay));
+
+    /// <summary>A term has one leader, in the cluster state that the metrics and the page show, and in the timeline.</summary>
+    public static Expectation PairsLeaderAndTerm { get; } = new(replay =>
+    {
+        // A restore starts the terms again.
+        var shown = replay.Evaluations.TakeWhile(e => e.Report.Events.All(entry => entry.Kind != EventKind.Restore))
+            .Where(e => e.Report.State is { Term: not null, View.Leader: not null })
+            .Select(e => (Term: $"{e.Report.State.Term}", Leader: $"{e.Report.State.View.Leader!.MemberId:x}"));
+        var logged = replay.Last.Events.Select(e => LeaderAtTerm().Match(e.Text)).Where(match => match.Success)
+            .Select(match => (Term: match.Groups["term"].Value, Leader: match.Groups["leader"].Value));
+        return new[] { shown, logged }.SelectMany(pairs => pairs.Distinct().GroupBy(pair => pair.Term)).Where(term => term.Count() > 1)
+            .Select(term => $"term {term.Key} has the leaders {string.Join(" and ", term.Select(pair => pair.Leader))}").FirstOrDefault();
+    });
+
+    public static Expectation IsHealthy(double from) => Always("the cluster is healthy", e => e.Diagnosis.IsHealthy, from);
+
+    /// <summary>The first step is the given one from the given time until the end of the recording.</summary>
+    public static Expectation Advises(string step, double by) => Always($"the first step is '{step}'", e => Matches(e.Step, step), by);
+
+    /// <summary>The first step is the given one in some evaluation between the onset and the given time.</summary>
+    public static Expectation AdvisesOnce(string step, double by) => new(replay =>
+        replay.Evaluations.Any(e => e.Time >= 0 && e.Time <= by && Matches(e.Step, step)) ? null : $"the first step was not '{step}' by {by} s");
+
+    public static Expectation NeverAdvises(string step) => Always($"the first step is never '{step}'", e => !Matches(e.Step, step));
+
+    /// <summary>The problem is a finding of its own from the given time until the end of the recording.</summary>
+    public static Expectation HasFinding(string problem, double by) =>
+        Always($"'{problem}' is a finding of its own", e => e.Problems.Any(found => Matches(found, problem)), by);
+
+    /// <summary>No other resource is ever blamed.</summary>
+    public static Expectation BlamesOnly(string degradation) =>
+        Always($"nothing but '{degradation}' is blamed", e => e.Blamed.All(found => Matches(found, degradation)));
+
+    public static Expectation Mentions(string text, double by) => new(replay =>
+        replay.Evaluations.Any(e => e.Time <= by && Regex.IsMatch(e.Text, text)) ? null : $"'{text}' was not mentioned by {by} s");
+
+    public static Expectation NeverSays(string text) => Always($"'{text}' is never said", e => !Regex.IsMatch(e.Text, text));
+
+    /// <summary>There is one incident, it is still open, and it has the given cause.</summary>
+    public static Expectation HasIncident(string cause) => new(replay =>
+    {
+        var causes = replay.Last.Incidents.Select(incident => replay.Evaluations[^1].Format(incident.Cause.Cause, incident.Cause.Endpoint));
+        return replay.Last.Incidents is [{ Ended: null }] && Matches(causes.Single(), cause)
+            ? null
+            : $"expected one open incident caused by '{cause}', but found [{string.Join(", ", causes)}]";
+    });
+
+    /// <summary>The open incident records the fault as ongoing from the given time.</summary>
+    public static Expectation KeepsFault(string fault, double by) => Always(
+        $"the fault '{fault}' continues",
+        e => e.Report.Incident?.Faults.Any(f => f.Until is null && Matches(e.Format(f.Cause, f.Endpoint), fault)) == true,
+        by);
+
+    /// <summary>The condition holds in every evaluation from the given time. There must be at least one.</summary>
+    public static Expectation Always(string description, Func<Evaluation, bool> holds, double from = double.MinValue) => new(replay =>
+        replay.Evaluations[^1].Time < from ? $"the recording ends before {from} s"
+        : replay.Evaluations.FirstOrDefault(e => e.Time >= from && !holds(e)) is { } wrong
+            ? $"expected that {description}, but at {wrong.Time:0} s the step is '{wrong.Step}' and the text is:\n{wrong.Text}"
+            : null);
+
+    private static bool Matches(string actual, string pattern) => Regex.IsMatch(actual, $"^({pattern})$");
+
+    [GeneratedRegex(@"^(?<leader>\S+) is the leader at term (?<term>\d+)")]
+    private static partial Regex LeaderAtTerm();
+}
