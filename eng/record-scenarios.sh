@@ -1,19 +1,24 @@
 #!/usr/bin/env bash
-# Records the scenarios of the paging scorecard from real etcd into tests/recordings. All of them take about 30 minutes on two idle cores.
-#   ./eng/record-scenarios.sh [SCENARIO...]
-# ETCD_TEST_RELEASE selects the etcd release (see docs/testing.md). The disk faults require permission to attach strace.
+# Records the scenarios of the scorecards from real etcd into tests/recordings. See docs/testing.md.
+#   ./eng/record-scenarios.sh [SCENARIO...]                record for the paging scorecard (all take about 30 minutes on two idle cores)
+#   ./eng/record-scenarios.sh --diagnosis [SCENARIO...]    record for the diagnosis scorecard
+#   ./eng/record-scenarios.sh --replay [SCENARIO...]       print what the current code says about a diagnosis recording
+# ETCD_TEST_RELEASE selects the etcd release. The disk faults require a C compiler and permission to attach strace.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
 require_dotnet
-"$root/eng/install-test-tools.sh"
 cd "$root"
 log_step "building"
 dotnet build tests/EtcdProbeExporter.Recorder -c Release -v quiet
+recorder=tests/EtcdProbeExporter.Recorder/bin/Release/net10.0/EtcdProbeExporter.Recorder.dll
+[ "${1:-}" != --replay ] || exec dotnet "$recorder" "$@"
+
+eng/install-test-tools.sh
 if [ -z "${EXPORTER_PROGRAM:-}" ]; then
   # Dozens of exporters run at once, and the native binary starts without compiling.
   eng/publish.sh artifacts/program
   export EXPORTER_PROGRAM=$root/artifacts/program/etcd-probe-exporter
 fi
 log_step "recording"
-exec dotnet tests/EtcdProbeExporter.Recorder/bin/Release/net10.0/EtcdProbeExporter.Recorder.dll "$@"
+exec dotnet "$recorder" "$@"

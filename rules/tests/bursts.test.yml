@@ -25,6 +25,15 @@ tests:
           - { labels: '{etcd_cluster="repeated"}', value: 1 }
           - { labels: '{etcd_cluster="twelve-of-seven"}', value: 1 }
           - { labels: '{etcd_cluster="unknown-size"}', value: 1 }
+  - name: 'EtcdFrequentLeaderChanges fires although the term is absent after each election'
+    interval: 30s
+    input_series:
+      - { series: 'etcd_probe_cluster_raft_term{etcd_cluster="prod",job="any",instance="x"}', values: '2 9 9 stale 10 10 10 stale 11 11 11 stale 12 12 12' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (ALERTS{alertname="EtcdFrequentLeaderChanges",alertstate="firing"})'
+        eval_time: 6m
+        exp_samples:
+          - { labels: '{etcd_cluster="prod"}', value: 1 }
   - name: 'EtcdWriteErrorBudgetBurn, EtcdWriteLatencyBudgetBurn (critical): do not fire after the burn has ended'
     interval: 15s
     input_series:

@@ -29,7 +29,8 @@ internal sealed class SimulatedDisk
     /// <summary>Sets the range of milliseconds for later calls. A backend commit makes two calls.</summary>
     public void SetLatency((int Min, int Max) wal, (int Min, int Max) backend)
     {
-        File.WriteAllText(_latencyFile + ".new", string.Join(' ', new[] { wal.Min, wal.Max, backend.Min, backend.Max }.Select(ms => 1000L * ms)));
+        File.WriteAllText(
+            _latencyFile + ".new", string.Join(' ', new[] { wal.Min, wal.Max, backend.Min, backend.Max }.Select(ms => 1000L * ms)));
         File.Move(_latencyFile + ".new", _latencyFile, overwrite: true);
     }
 

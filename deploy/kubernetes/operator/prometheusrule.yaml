@@ -631,15 +631,15 @@ spec:
               etcd_probe_cluster_incident_open{etcd_cluster=~%[1]q})" (or $labels.etcd_cluster ".+") (or $labels.node "") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
         # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
-        # The 4m range is shorter than the "for" duration, so a single burst does not fire.
+        # The 4m range is shorter than the "for" duration, so a single burst does not fire. The term is absent for a moment after an election.
         - alert: EtcdFrequentLeaderChanges
           expr: |-
             max by (etcd_cluster) (
-              max by (job, instance, etcd_cluster) (etcd_probe_cluster_raft_term - min_over_time(etcd_probe_cluster_raft_term[15m]))
+              max by (job, instance, etcd_cluster) (last_over_time(etcd_probe_cluster_raft_term[1m]) - min_over_time(etcd_probe_cluster_raft_term[15m]))
                 > 3.5 + (
-                  max by (job, instance, etcd_cluster) (etcd_probe_cluster_members{role="voter"} > 3) - 3 or 0 * group by (job, instance, etcd_cluster) (etcd_probe_cluster_raft_term)
+                  max by (job, instance, etcd_cluster) (etcd_probe_cluster_members{role="voter"} > 3) - 3 or 0 * group by (job, instance, etcd_cluster) (last_over_time(etcd_probe_cluster_raft_term[1m]))
                 )
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_raft_term > min_over_time(etcd_probe_cluster_raft_term[4m])
+                and on (job, instance, etcd_cluster) last_over_time(etcd_probe_cluster_raft_term[1m]) > min_over_time(etcd_probe_cluster_raft_term[4m])
             )
           for: 5m
           keep_firing_for: 2m

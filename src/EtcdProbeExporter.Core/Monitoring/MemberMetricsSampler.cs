@@ -175,7 +175,8 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         // A very slow disk delays the metrics too, and its figures remain for that long. They no longer show that fsyncs complete.
         // A member that is out of open files accepts no connection for its metrics either, so its limits are kept.
         return history.Error is not { IsTimeout: true } ? (null, history.Error)
-            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99 ? (summary with { TimeSinceFsync = null, TimeSinceCommit = null }, null)
+            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99
+                ? (summary with { TimeSinceFsync = null, TimeSinceCommit = null }, null)
             : (summary.GetLimits(), history.Error);
     }
 

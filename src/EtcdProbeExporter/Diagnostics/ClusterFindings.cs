@@ -246,7 +246,7 @@ internal static class ClusterFindings
         if (state.MembersOverDiscoveryLimit is > 0 and var unprobed)
         {
             yield return CreateFinding(
-                LatentCauses.MemberListsDiffer,
+                LatentCauses.MemberListsDiffer with { NoticePeriod = TimeSpan.Zero },
                 $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and {unprobed} are not");
         }
     }

@@ -63,7 +63,8 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// only a notice.
     /// </summary>
     public Finding? FindFault(EndpointHealth endpoint) =>
-        Findings.Where(f => f.Endpoint == endpoint.Label && (f.IsFault || (!endpoint.Traits.IsNormal && f is { Level: Severity.Info, Cause: not null })))
+        Findings.Where(f => f.Endpoint == endpoint.Label
+            && (f.IsFault || (!endpoint.Traits.IsNormal && f is { Level: Severity.Info, Cause: not null })))
             .MinBy(f => (!f.IsFault, f.Cause?.IsDegradation == true));
 
     /// <summary>Returns whether the endpoint's state is <c>healthy</c> although a finding reports it as slow or near a limit.</summary>

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
@@ -6,10 +7,13 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
-/// Notes a leader that has always been far from the other members. Nothing is degraded, but every write would be faster with another leader.
+/// Notes a leader that has always been far from the other members. Nothing is degraded, but writes would be faster with another leader.
 /// </summary>
 internal static class DistantLeaderFinding
 {
+    /// <summary>etcd's average starts at zero, so a younger process reports too little. See <see cref="PeerRoundTrip"/>.</summary>
+    private static readonly TimeSpan MinUptime = TimeSpan.FromSeconds(90);
+
     public static IEnumerable<Finding> Evaluate(ClusterState state)
     {
         if (state.View is not { Leader: { } leader, Voters: { Count: > 2 } voters }
@@ -27,21 +31,25 @@ internal static class DistantLeaderFinding
         var text = $"the leader {MemberNames.Format(leader, state.View.MemberList)} is far from the other members: every write waits "
             + $"{DisplayFormat.FormatRoundedLatency(distance)} for a quorum. {nearest.DisplayName} is closer to one, so moving leadership "
             + "there (etcdctl move-leader) would make writes faster";
-        return distance >= PeerLink.OutlierFactor * nearest.Distance ? [Finding.CreateNote(AlertCatalog.PeerNetworkSlow, endpoint.Label, text)] : [];
+        return distance >= 2 * nearest.Distance ? [Finding.CreateNote(AlertCatalog.PeerNetworkSlow, endpoint.Label, text)] : [];
     }
 
-    /// <summary>Returns the distance to the farthest of the nearest voting peers that complete a quorum, or null if it is unknown.</summary>
-    private static TimeSpan? GetDistanceToQuorum(EndpointHealth member, IReadOnlyList<Voter> voters) => voters
-        .Where(peer => peer is { IsResponding: true, Endpoint: not null } && peer.Member.Id != member.LastMemberId)
-        .Select(peer => GetDistance(member, peer.Endpoint!))
-        .Where(distance => distance is not null)
-        .Order()
-        .ElementAtOrDefault((voters.Count / 2) - 1);
+    /// <summary>
+    /// Returns the distance to the farthest of the nearest voting peers that complete a quorum, or null if it is unknown.
+    /// </summary>
+    private static TimeSpan? GetDistanceToQuorum(EndpointHealth member, IReadOnlyList<Voter> voters)
+    {
+        var distances = voters.Where(peer => peer is { IsResponding: true, Endpoint: not null } && peer.Member.Id != member.LastMemberId)
+            .Select(peer => GetDistance(member, peer.Endpoint!))
+            .ToList();
+        return distances.Contains(null) ? null : distances.Order().ElementAtOrDefault((voters.Count / 2) - 1);
+    }
 
-    /// <summary>Returns the higher of the two ends' values, because the value of a member that has just started is too low.</summary>
+    /// <summary>Returns the higher of the two ends' values, because a member records zeros while its peer has not started.</summary>
     private static TimeSpan? GetDistance(EndpointHealth first, EndpointHealth second) =>
         new[] { GetMeasuredDistance(first, second), GetMeasuredDistance(second, first) }.Max();
 
-    private static TimeSpan? GetMeasuredDistance(EndpointHealth from, EndpointHealth to) =>
-        from.Probes.Metrics?.PeerRoundTrips.FirstOrDefault(peer => peer.PeerId == to.LastMemberId)?.GetDistance();
+    private static TimeSpan? GetMeasuredDistance(EndpointHealth from, EndpointHealth to) => from.Probes.Metrics?.Uptime >= MinUptime
+        ? from.Probes.Metrics.PeerRoundTrips.FirstOrDefault(peer => peer.PeerId == to.LastMemberId)?.GetDistance()
+        : null;
 }

@@ -53,7 +53,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The degradation that explains this finding, or null. Views list the finding under it, without a step of its own.</summary>
     public Finding? CausedBy { get; init; }
 
-    /// <summary>The cause for the metric label. The member's own degradation stands for its symptoms, which change with each probe.</summary>
+    /// <summary>
+    /// The cause for the metric label. The member's own degradation stands for its symptoms, which change with each probe.
+    /// </summary>
     public Cause? ReportedCause => Cause?.IsMatchedByRules != true
         && CausedBy is { Cause.IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) ? root.Cause : Cause;
 

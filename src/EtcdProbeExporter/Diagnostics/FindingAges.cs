@@ -10,7 +10,9 @@ internal sealed class FindingAges(IReadOnlyDictionary<(string Cause, string? End
 {
     public static readonly FindingAges None = new(new Dictionary<(string, string?), Instant>());
 
-    /// <summary>Returns the next memory, and the findings with their ages. One within its <see cref="Cause.NoticePeriod"/> is a notice.</summary>
+    /// <summary>
+    /// Returns the next memory, and the findings with their ages. One within its <see cref="Cause.NoticePeriod"/> is a notice.
+    /// </summary>
     public (FindingAges Next, List<Finding> Findings) Update(ClusterState state, List<Finding> findings)
     {
         if (findings.TrueForAll(finding => finding.Cause is null))

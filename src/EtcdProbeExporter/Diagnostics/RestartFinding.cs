@@ -11,7 +11,9 @@ internal static class RestartFinding
     {
         if (endpoint is { Restarts: { IsRepeated: true } restarts, Traits.IsUsable: true, Outages.IsFlapping: false })
         {
-            var cause = EndpointCauses.MayBeRollingRestarts(endpoint, state) ? EndpointCauses.RestartedInTurn : EndpointCauses.RestartingRepeatedly;
+            var cause = EndpointCauses.MayBeRollingRestarts(endpoint, state)
+                ? EndpointCauses.RestartedInTurn
+                : EndpointCauses.RestartingRepeatedly;
             var summary = $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} {cause.PresentTense}";
             var duration = DisplayFormat.FormatDuration(restarts.LastExitAt - restarts.FirstExitAt);
             yield return Finding.Create(cause, endpoint.Label, summary, $"at least {restarts.Exits} restarts within {duration}") with

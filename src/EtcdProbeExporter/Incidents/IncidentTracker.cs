@@ -107,16 +107,18 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
         var recovered = Recovered ?? (state.TakenAt, incident.DurationSeconds);
         var healthyDuration = Recovered is null ? TimeSpan.Zero : HealthyDuration + delta.Elapsed;
+
+        // An endpoint that was slow returns to the healthy state a few probes after its fault has cleared.
+        var kinds = Recovered is null ? RecoveryEventKinds : [EventKind.State];
         var recoveryText = RecoveryText
-            ?? RecoveryEventKinds.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == state.TakenAt))
+            ?? kinds.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == state.TakenAt))
             .FirstOrDefault(e => e is not null)?.Text
             // A removed endpoint is no longer probed, so it has no recovery event.
-            ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text
-            ?? "all faults cleared";
+            ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text;
         return next with
         {
             Incident = healthyDuration < (HasRepeatedOutages(state) ? FlappingRecoveryPeriod : RecoveryPeriod) ? incident
-                : incident with { Ended = recovered.At, EndedBy = recoveryText, DurationSeconds = recovered.Age },
+                : incident with { Ended = recovered.At, EndedBy = recoveryText ?? "all faults cleared", DurationSeconds = recovered.Age },
             Recovered = recovered,
             HealthyDuration = healthyDuration,
             RecoveryText = recoveryText,
@@ -209,7 +211,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     public IncidentTracker UpdateAfterDowntime(Diagnosis diagnosis, EvaluationDelta delta)
     {
         var next = Update(diagnosis, delta);
-        return next is { IsOpen: true, RecoveryText: not null }
+        return next is { IsOpen: true, Recovered: not null }
             ? next.WithMemberMetrics(Incident?.MemberMetrics) with
             {
                 RecoveryText = RecoveredDuringDowntime,
@@ -322,7 +324,9 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         };
     }
 
-    /// <summary>Returns the current faults. A symptom of a degradation starts no fault, but it continues one that is already recorded.</summary>
+    /// <summary>
+    /// Returns the current faults. A symptom of a degradation starts no fault, but it continues one that is already recorded.
+    /// </summary>
     private static List<Fault> GetFaults(Diagnosis diagnosis, IReadOnlyList<Fault> recorded)
     {
         var state = diagnosis.State;
@@ -361,7 +365,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         });
         return [.. found.Concat(violations).DistinctBy(f => (f.Alert, f.Endpoint))];
 
-        bool IsRecorded(Finding finding) => recorded.Any(f => f.Until is null && (f.Alert, f.Endpoint) == (finding.Runbook, finding.Endpoint));
+        bool IsRecorded(Finding finding) =>
+            recorded.Any(f => f.Until is null && (f.Alert, f.Endpoint) == (finding.Runbook, finding.Endpoint));
     }
 
     /// <summary>Returns the time of the first symptom. For a request that timed out, that is when the request was sent.</summary>

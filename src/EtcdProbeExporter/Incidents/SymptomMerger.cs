@@ -37,7 +37,8 @@ internal static class SymptomMerger
         // A specific fault that lasted was an outage of its own.
         bool IsSymptom(Fault fault) => fault.Definition.Specificity switch
         {
-            _ when fault.Until is null => diagnosis.Findings.Any(f => IsMerged(f) && (f.Runbook, f.Endpoint) == (fault.Alert, fault.Endpoint)),
+            _ when fault.Until is null =>
+                diagnosis.Findings.Any(f => IsMerged(f) && (f.Runbook, f.Endpoint) == (fault.Alert, fault.Endpoint)),
             _ when fault.Cause == root.Cause => true, // Another member was the suspect at first.
             Specificity.Consequence => fault.Endpoint is not null,
             Specificity.Specific when fault.Seconds > RootCauseSelector.DetectionWindow.TotalSeconds => false,

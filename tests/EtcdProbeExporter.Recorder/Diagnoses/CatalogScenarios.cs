@@ -47,7 +47,9 @@ internal static class CatalogScenarios
     })
     { Fault = fault, LeadSeconds = 15, HasLoad = false };
 
-    /// <summary>The outage is never on m1, which either has had a slow disk all along or gets the clients that fail over and retry.</summary>
+    /// <summary>
+    /// The outage is never on m1, which either has had a slow disk all along or gets the clients that fail over and retry.
+    /// </summary>
     private static IEnumerable<DiagnosisScenario> CreateCombinations(Fault fault) =>
     [
         CreateFault(fault) with

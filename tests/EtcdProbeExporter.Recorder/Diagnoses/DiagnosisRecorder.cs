@@ -3,7 +3,8 @@ namespace EtcdProbeExporter.Recorder.Diagnoses;
 /// <summary>Records the scenarios of the diagnosis scorecard, as many at a time as the machine allows.</summary>
 internal static class DiagnosisRecorder
 {
-    public static IReadOnlyList<DiagnosisScenario> Scenarios { get; } = [.. RoutineScenarios.All, .. FaultScenarios.All, .. CatalogScenarios.All];
+    public static IReadOnlyList<DiagnosisScenario> Scenarios { get; } =
+        [.. RoutineScenarios.All, .. FaultScenarios.All, .. CatalogScenarios.All];
 
     /// <summary>Returns whether all scenarios were recorded.</summary>
     public static async Task<bool> RecordAsync(IEnumerable<DiagnosisScenario> scenarios)

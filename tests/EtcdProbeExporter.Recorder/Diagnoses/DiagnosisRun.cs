@@ -20,7 +20,7 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
 
     private readonly Transcript _transcript = new();
     private readonly Stopwatch _clock = new();
-    private InputRecorder? _recorder;
+    private Action<string>? _markRecording;
     private RepairAction? _repair;
 
     public FaultContext Context { get; private set; } = null!;
@@ -37,7 +37,8 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
     {
         await using var fixture = await TrialFixture.StartAsync(CreatePlan());
         await Context.Exporter.StopScrapingAsync(); // Five scrapes per second would take a large share of the CPU.
-        await using var recorder = _recorder = new InputRecorder(fixture.ConfigurationPath);
+        await using var recorder = new InputRecorder(fixture.ConfigurationPath);
+        _markRecording = recorder.Mark;
         _clock.Start();
         await Task.WhenAll(PollStatusAsync(), RunStepsAsync());
         await recorder.SaveAsync(scenario.Name);
@@ -51,7 +52,7 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
 
     public void Mark(string name)
     {
-        _recorder!.Mark(name);
+        _markRecording!(name);
         lock (_transcript)
         {
             _transcript.AddLine(SinceOnset, $"--- {name}");
@@ -79,7 +80,8 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
     }
 
     private async Task<ulong> GetStatusAsync(EtcdMember member, Func<JsonNode, JsonNode> select) =>
-        (ulong)select(JsonNode.Parse(await Context.Cluster.RetryEtcdctlAsync(["endpoint", "status", "-w", "json"], member))![0]!["Status"]!);
+        (ulong)select(
+            JsonNode.Parse(await Context.Cluster.RetryEtcdctlAsync(["endpoint", "status", "-w", "json"], member))![0]!["Status"]!);
 
     private TrialPlan CreatePlan()
     {

@@ -11,7 +11,9 @@ internal sealed record DiagnosisScenario(string Name, int Seconds, Func<Diagnosi
     /// <summary>How long to record before the onset.</summary>
     public int LeadSeconds { get; init; } = 45;
 
-    /// <summary>The requirements for the cluster and the exporter, and the fault that <see cref="DiagnosisRun.InjectAsync"/> injects.</summary>
+    /// <summary>
+    /// The requirements for the cluster and the exporter, and the fault that <see cref="DiagnosisRun.InjectAsync"/> injects.
+    /// </summary>
     public Fault Fault { get; init; } = new(Name, 0, _ => throw new InvalidOperationException($"{Name} has no fault from the catalog"));
 
     /// <summary>Runs before the exporter starts.</summary>

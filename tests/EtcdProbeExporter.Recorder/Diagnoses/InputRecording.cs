@@ -34,7 +34,8 @@ internal sealed record InputRecording(
     private static readonly JsonSerializerOptions LoadOptions = RecordingJson.CreateOptions(Start);
 
     /// <summary>The scenarios that have a recording.</summary>
-    public static IEnumerable<string> Names => Directory.GetFiles(DirectoryPath).Select(file => Path.GetFileName(file)[..^Extension.Length]);
+    public static IEnumerable<string> Names =>
+        Directory.GetFiles(DirectoryPath).Select(file => Path.GetFileName(file)[..^Extension.Length]);
 
     private static string DirectoryPath => Path.Combine(Repository.Root, "tests", "recordings", "diagnosis");
 

@@ -40,7 +40,9 @@ internal sealed class InputReplay : TimeProvider
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
     /// <summary>Returns the report of each evaluation after the first probe round.</summary>
-    /// <param name="scrapeInterval">How often Prometheus scrapes the members through the exporter, which adds samples. Null for never.</param>
+    /// <param name="scrapeInterval">
+    /// How often Prometheus scrapes the members through the exporter, which adds samples. Null for never.
+    /// </param>
     public static List<ClusterReport> Run(InputRecording recording, TimeSpan? scrapeInterval = null)
     {
         var (replay, reports, scrapedAt) = (new InputReplay(recording), new List<ClusterReport>(), InputRecording.Start);

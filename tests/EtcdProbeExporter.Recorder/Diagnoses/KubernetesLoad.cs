@@ -22,7 +22,8 @@ internal sealed class KubernetesLoad : IAsyncDisposable
 
     public KubernetesLoad(IEnumerable<EtcdMember> members) =>
         _channels = members.ToDictionary(member => member, member => GrpcChannel.ForAddress(
-            $"http://{member.Endpoint}", new GrpcChannelOptions { MaxReceiveMessageSize = null, MaxReconnectBackoff = TimeSpan.FromSeconds(1) }));
+            $"http://{member.Endpoint}",
+            new GrpcChannelOptions { MaxReceiveMessageSize = null, MaxReconnectBackoff = TimeSpan.FromSeconds(1) }));
 
     /// <summary>Adds the steady load. With the trial's own client, the cluster commits about 55 writes per second.</summary>
     public void Start()
@@ -49,7 +50,8 @@ internal sealed class KubernetesLoad : IAsyncDisposable
         Repeat(perSecond, options => new KV.KVClient(_channels[member]).RangeAsync(CreateRange("/registry/"), options).ResponseAsync);
 
     /// <summary>Reads everything under a prefix once.</summary>
-    public Task ListAsync(EtcdMember member, string prefix) => new KV.KVClient(_channels[member]).RangeAsync(CreateRange(prefix)).ResponseAsync;
+    public Task ListAsync(EtcdMember member, string prefix) =>
+        new KV.KVClient(_channels[member]).RangeAsync(CreateRange(prefix)).ResponseAsync;
 
     public async Task CompactAsync()
     {

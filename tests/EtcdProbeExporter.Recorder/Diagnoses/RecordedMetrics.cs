@@ -29,7 +29,8 @@ internal sealed partial record RecordedMetrics(IReadOnlyList<MetricsFetch> Fetch
     /// <summary>Returns the series and value of a line, or null if the series is left out to keep the files small.</summary>
     public static (string Series, decimal Value)? ParseLine(string line) =>
         KeptLine().Match(line) is { Success: true } match
-            ? (match.Groups["series"].Value, Math.Round((decimal)double.Parse(match.Groups["value"].ValueSpan, CultureInfo.InvariantCulture), 5))
+            ? (match.Groups["series"].Value,
+                Math.Round((decimal)double.Parse(match.Groups["value"].ValueSpan, CultureInfo.InvariantCulture), 5))
             : null;
 
     /// <summary>Returns the sample that the exporter would have made of a successful fetch.</summary>

@@ -31,7 +31,11 @@ internal static class RoutineScenarios
             Fault = WithPeerRelays,
             PrepareAsync = MoveAwayAsync,
         },
-        new("learner-joins", 100, run => JoinAsync(run, seconds: 35, "--learner")) { Fault = WithSnapshots, PrepareAsync = PrepareSnapshotAsync },
+        new("learner-joins", 100, run => JoinAsync(run, seconds: 35, "--learner"))
+        {
+            Fault = WithSnapshots,
+            PrepareAsync = PrepareSnapshotAsync,
+        },
         new("voter-joins", 100, run => JoinAsync(run, seconds: 45)) { Fault = WithSnapshots, PrepareAsync = PrepareSnapshotAsync },
         new("learner-never-catches-up", 400, run => JoinAsync(run, seconds: 3000, "--learner"))
         {
@@ -62,10 +66,12 @@ internal static class RoutineScenarios
     private static async Task BackUpAsync(DiagnosisRun run)
     {
         var leader = run.Members[0];
-        await using var relay = new TcpRelay(RelayMode.Forward, leader.ClientPort) { BytesPerSecond = (DatabaseMegabytes + 8) * 1_000_000 / 15 };
+        await using var relay =
+            new TcpRelay(RelayMode.Forward, leader.ClientPort) { BytesPerSecond = (DatabaseMegabytes + 8) * 1_000_000 / 15 };
         leader.Disk!.SetLatency((16, 37), (16, 37));
         await RunningProcess.RunAsync(
-            leader.Release.Etcdctl, ["--endpoints", relay.Endpoint, "snapshot", "save", Path.Combine(run.Context.Cluster.DataDirectory, "backup")]);
+            leader.Release.Etcdctl,
+            ["--endpoints", relay.Endpoint, "snapshot", "save", Path.Combine(run.Context.Cluster.DataDirectory, "backup")]);
         leader.Disk.SetLatency(SimulatedDisk.Normal, SimulatedDisk.Normal);
         run.Mark(InputRecording.End);
     }
@@ -93,11 +99,14 @@ internal static class RoutineScenarios
     /// <summary>Puts m2 62 ms from the other members. Their relays delay only the connections that m2 opens.</summary>
     private static Task MoveAwayAsync(DiagnosisRun run)
     {
-        run.Members.Take(2).ToList().ForEach(member => run.Context.Cluster.GetNode(member).PeerRelay!.DelayedProcessId = run.Members[2].ProcessId);
+        run.Members.Take(2).ToList()
+            .ForEach(member => run.Context.Cluster.GetNode(member).PeerRelay!.DelayedProcessId = run.Members[2].ProcessId);
         return SetPeerDelay(run, oneWayMs: 31);
     }
 
-    /// <summary>The leader keeps the last 5,000 entries for slow followers (etcd server/etcdserver/server.go, DefaultSnapshotCatchUpEntries).</summary>
+    /// <summary>
+    /// The leader keeps the last 5,000 entries for slow followers (etcd server/etcdserver/server.go, DefaultSnapshotCatchUpEntries).
+    /// </summary>
     private static async Task PrepareSnapshotAsync(DiagnosisRun run)
     {
         await FillDatabaseAsync(run);

@@ -35,7 +35,9 @@ internal sealed partial class Transcript
     {
         var cluster = JsonNode.Parse(json)!["clusters"]![0]!;
         var findings = cluster["findings"]!.AsArray().Select(
-            finding => $"\n{"",10}{finding!["level"]} {finding["cause"]}{(finding["caused_by"] is { } root ? $" <- {root}" : "")}: {finding["text"]}");
+            finding =>
+                $"\n{"",10}{finding!["level"]} {finding["cause"]}{(finding["caused_by"] is { } root ? $" <- {root}" : "")}"
+                    + $": {finding["text"]}");
         var step = cluster["first_step"] is { } first ? $"{first["cause"]} {first["member"]}" : "no step";
         var text = $"{((bool)cluster["healthy"]! ? "healthy" : "UNHEALTHY")} | {step} | {cluster["headline"]}{string.Concat(findings)}";
         if (Figure().Replace(text, "") is var words && words != _previous)

@@ -24,7 +24,7 @@ public sealed class MemberMetricsFindingsTests
 
         diagnosis.Findings.Select(f => (f.Level, f.Text)).Should().Equal((
             Severity.Critical,
-            "WAL fsync is slow on all members: m3 8 s, m1 1 s, m2 1 s (recommended: under 10 ms); p99 over 1 min"));
+            "WAL fsync is slow on all members: m3 8 s, m1 1 s, m2 1 s (recommended: under 10 ms); p99 over up to 1 min"));
         diagnosis.FirstStep!.Member.Should().Be("m3");
         diagnosis.State.Endpoints.Should().OnlyContain(endpoint => diagnosis.IsDegraded(endpoint));
     }
@@ -176,5 +176,7 @@ public sealed class MemberMetricsFindingsTests
     private static ClusterState CreateState(params MemberMetricsSummary[] members) =>
         TestClusters.CreateState([.. TestClusters.Healthy().Probes.Endpoints.Zip(members, (e, metrics) => e with { Metrics = metrics })]);
 
-    private static Diagnosis Diagnose(params MemberMetricsSummary[] members) => Diagnosis.Diagnose(CreateState(members));
+    /// <summary>Diagnoses the figures as a one-off check does, which does not wait for a condition to last.</summary>
+    private static Diagnosis Diagnose(params MemberMetricsSummary[] members) =>
+        Diagnosis.Diagnose(CreateState(members) with { IsSingleCheck = true });
 }

@@ -20,10 +20,13 @@ public sealed class NetworkBaselineTests
         foreach (var i in new[] { 1, 2 })
         {
             var sample = Sample(5 * i, (fsync, i));
-            store.Add("m1", sample with { ResponseTime = Seconds(response), PeerRoundTrips = [new(2, Peer((peer, 4))) { Usual = Seconds(peer) }] });
+            store.Add(
+                "m1",
+                sample with { ResponseTime = Seconds(response), PeerRoundTrips = [new(2, Peer((peer, 4))) { Usual = Seconds(peer) }] });
         }
 
-        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store).TotalMilliseconds.Should().BeApproximately(expectedMs, 0.01);
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store).TotalMilliseconds
+            .Should().BeApproximately(expectedMs, 0.01);
     }
 
     [Fact]

@@ -25,7 +25,8 @@ internal static class MemberMetricsSummarizer
             LatestResponseTime = last.ResponseTime,
             Keys = last.Keys,
             CompactRevision = last.CompactRevision,
-            SnapshotReceivers = [.. samples.Where(s => last.RequestedAt - s.RequestedAt <= 2 * RecentWindow).SelectMany(s => s.SnapshotReceivers)],
+            SnapshotReceivers =
+                [.. samples.Where(s => last.RequestedAt - s.RequestedAt <= 2 * RecentWindow).SelectMany(s => s.SnapshotReceivers)],
             PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
             ResidentMemoryBytes = last.ResidentMemoryBytes,
             OpenFiles = last.OpenFiles,
@@ -64,7 +65,8 @@ internal static class MemberMetricsSummarizer
             LateHeartbeats = (long?)Increase(static sample => sample.LateHeartbeats),
             SnapshotSendFailures = (long?)Increase(static sample => sample.SnapshotSendFailures),
             Deletes = (long?)Increase(static sample => sample.Deletes),
-            HasSentSnapshot = Increase(static sample => sample.SnapshotsClosed + sample.Activity?.Requests[ClientActivity.SnapshotIndex]) > 0,
+            HasSentSnapshot =
+                Increase(static sample => sample.SnapshotsClosed + sample.Activity?.Requests[ClientActivity.SnapshotIndex]) > 0,
             SlowWatchers = samples.Min(sample => sample.SlowWatchers),
             PendingWatchEvents = samples.Min(sample => sample.PendingWatchEvents),
         };
@@ -75,7 +77,9 @@ internal static class MemberMetricsSummarizer
     private static TimeSpan? GetTimeSinceIncrease(ImmutableArray<MemberMetricsSample> samples, Func<MemberMetricsSample, double> counter)
     {
         var latest = counter(samples[^1]);
-        return latest > counter(samples[0]) ? samples[^1].RequestedAt - samples.First(sample => counter(sample) >= latest).RequestedAt : null;
+        return latest > counter(samples[0])
+            ? samples[^1].RequestedAt - samples.First(sample => counter(sample) >= latest).RequestedAt
+            : null;
     }
 
     private static ClientActivity? GetActivity(MemberMetricsSample from, MemberMetricsSample to) =>

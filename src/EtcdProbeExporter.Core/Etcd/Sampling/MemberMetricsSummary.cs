@@ -84,7 +84,9 @@ internal sealed record MemberMetricsSummary
     /// <summary>Whether the member began or finished sending a snapshot in the window, as it does for a backup.</summary>
     public bool HasSentSnapshot { get; init; }
 
-    /// <summary>The peers to which the member is sending a snapshot, or has sent one so recently that they may still be applying it.</summary>
+    /// <summary>
+    /// The peers to which the member is sending a snapshot, or has sent one so recently that they may still be applying it.
+    /// </summary>
     public IReadOnlyList<ulong> SnapshotReceivers { get; init; } = [];
 
     /// <summary>The lowest number of slow watchers in any sample of the window, which ignores watchers that only catch up.</summary>

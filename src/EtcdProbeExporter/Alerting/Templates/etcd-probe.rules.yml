@@ -246,15 +246,15 @@ groups:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
       # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
-      # The 4m range is shorter than the "for" duration, so a single burst does not fire.
+      # The 4m range is shorter than the "for" duration, so a single burst does not fire. The term is absent for a moment after an election.
       - alert: EtcdFrequentLeaderChanges
         expr: |-
           max by (${cluster_labels}) (
-            max by (${exporter_labels}) (etcd_probe_cluster_raft_term{${probe_selector}} - min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[15m]))
+            max by (${exporter_labels}) (last_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_1m}]) - min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[15m]))
               > ${EtcdFrequentLeaderChanges.more_than} + (
-                max by (${exporter_labels}) (etcd_probe_cluster_members{${probe_selector},role="voter"} > 3) - 3 or 0 * group by (${exporter_labels}) (etcd_probe_cluster_raft_term{${probe_selector}})
+                max by (${exporter_labels}) (etcd_probe_cluster_members{${probe_selector},role="voter"} > 3) - 3 or 0 * group by (${exporter_labels}) (last_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_1m}]))
               )
-              and on (${exporter_labels}) etcd_probe_cluster_raft_term{${probe_selector}} > min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_4m}])
+              and on (${exporter_labels}) last_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_1m}]) > min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_4m}])
           )
         for: 5m
         labels:

@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 

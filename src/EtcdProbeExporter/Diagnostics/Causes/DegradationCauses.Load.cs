@@ -25,7 +25,8 @@ internal static partial class DegradationCauses
 
     public static readonly Cause ClientLoad = new("client_load", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
     {
-        RequiredEvidence = "Requests through the member are slow, and both its CPU usage and one kind of client traffic have at least tripled.",
+        RequiredEvidence =
+            "Requests through the member are slow, and both its CPU usage and one kind of client traffic have at least tripled.",
         PresentTense = "is overloaded by clients",
         PastTense = "was overloaded by clients",
         Specificity = Specificity.Vague,
@@ -54,7 +55,8 @@ internal static partial class DegradationCauses
                 suspect,
                 busy,
                 $"{suspect.Name} is likely overloaded by clients: {DescribeGrowth(suspect)}",
-                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} cores")
+                $"its CPU usage grew from {suspect.UsualActivity!.CpuSeconds:0.00} "
+                    + $"to {suspect.Metrics.RecentActivity!.CpuSeconds:0.00} cores")
             select new DegradationEvidence(finding, overloaded.Max(GetQueueDelay)) { NeedsBaseline = true, ShowsImpact = true };
     }
 

@@ -107,7 +107,8 @@ internal static partial class DegradationCauses
             .Where(read => read is { Operation: ProbeOperation.Get, Succeeded: true } && read.EndedAt <= member.Metrics.SampledAt).ToList();
         var delay = MemberWindow.GetMedian(reads);
         return member is { IsSlow: true, HasSlowLocalRequests: false } && reads.Count > 1 && window.Leader is { } leader
-            && window.Members.All(other => other == member || PeerLink.OutlierFactor * other.SlowRequests.Count <= member.SlowRequests.Count)
+            && window.Members.All(other =>
+                other == member || PeerLink.OutlierFactor * other.SlowRequests.Count <= member.SlowRequests.Count)
             && PeerLink.OutlierFactor * leader.LinearizableRead < delay && PeerLink.OutlierFactor * member.SerializableRead < delay
             && HasFastDisk(member, delay) && !(member.Metrics.LeaderChanges > 1)
             ? $"linearizable reads through it take up to {Format(reads.Max(read => read.Duration))} (serializable reads: {Format(member.SerializableRead)})"
@@ -122,7 +123,8 @@ internal static partial class DegradationCauses
         var others = window.Members.Where(other => other != member).ToList();
         var times = others.Count < 2 ? null : member.Metrics.PeerDisconnects / others.Count;
         return times > 1 && others.TrueForAll(other => 3 * other.Metrics.PeerDisconnects <= 2 * member.Metrics.PeerDisconnects)
-            && others.TrueForAll(other => other.Metrics.Uptime > window.State.Probes.TakenAt - member.Metrics.SampledAt + member.Metrics.Window)
+            && others.TrueForAll(other =>
+                other.Metrics.Uptime > window.State.Probes.TakenAt - member.Metrics.SampledAt + member.Metrics.Window)
             ? $"it lost the connections to its peers {times} times in {FormatDuration(member.Metrics.Window)}"
             : null;
     }

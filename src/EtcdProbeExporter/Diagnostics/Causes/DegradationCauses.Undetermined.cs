@@ -14,7 +14,8 @@ internal static partial class DegradationCauses
         let member = window.FindMember(finding.Endpoint)
         where member is { IsSlow: true }
         orderby member != window.Leader
-        let promoted = finding with { Evidence = JoinEvidence(finding.Evidence, DescribeRuledOut(window)), DegradedEndpoints = [member.Label] }
+        let promoted =
+            finding with { Evidence = JoinEvidence(finding.Evidence, DescribeRuledOut(window)), DegradedEndpoints = [member.Label] }
         select new DegradationEvidence(promoted, GetQueueDelay(member)) { ShowsImpact = true };
 
     /// <summary>Names a resource only if every member has a figure for it.</summary>

@@ -19,6 +19,7 @@ internal static partial class EndpointCauses
 
         // When the member begins to respond, its earlier writes are still timing out.
         Replaces = static (_, context) => IsReceivingSnapshot(context.Endpoint, context.State)
+            && !IsNewLearner(context.Endpoint, context.State)
             && context.Endpoint is { State: EndpointState.WriteStalled, PreviousState: EndpointState.Unresponsive },
         FormatEvidence = static (endpoint, cluster) => IsReceivingSnapshot(endpoint, cluster)
             ? "the leader is sending it a snapshot"
@@ -30,7 +31,8 @@ internal static partial class EndpointCauses
     {
         State = null,
         NoticePeriod = Cause.JoinDuration,
-        Replaces = static (cause, context) => !cause.IsConnectionFailure && !cause.IsExporterSide && IsNewLearner(context.Endpoint, context.State),
+        Replaces = static (cause, context) =>
+            !cause.IsConnectionFailure && !cause.IsExporterSide && IsNewLearner(context.Endpoint, context.State),
     };
 
     // The peer port shows only that the process runs. Without the member's metrics, the other members must show that it has not joined.

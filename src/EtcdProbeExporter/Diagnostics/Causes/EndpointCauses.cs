@@ -167,7 +167,8 @@ internal static partial class EndpointCauses
         }
 
         var (summary, evidence) = EndpointFindings.Describe(replacement, endpoint, state);
-        return Finding.CreateFault(replacement, finding.Endpoint, summary, replacement.FormatEvidence is null ? finding.Evidence : evidence);
+        return Finding.CreateFault(
+            replacement, finding.Endpoint, summary, replacement.FormatEvidence is null ? finding.Evidence : evidence);
     }
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>

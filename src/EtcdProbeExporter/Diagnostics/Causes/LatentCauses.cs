@@ -10,7 +10,9 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// </summary>
 internal static class LatentCauses
 {
-    /// <summary>The members are queried at different times, so their responses differ for a few probe intervals after every change.</summary>
+    /// <summary>
+    /// The members are queried at different times, so their responses differ for a few probe intervals after every change.
+    /// </summary>
     private static readonly TimeSpan MembershipChangeDuration = TimeSpan.FromMinutes(1);
 
     public static readonly Cause CertificateExpiring =

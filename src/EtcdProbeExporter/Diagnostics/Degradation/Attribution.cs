@@ -26,7 +26,8 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     public bool IsStale { get; init; }
 
     /// <summary>Whether the degradation explains the slowest member's requests, or no request is slow.</summary>
-    public bool ExplainsSlowestMember => Window.Members.Where(member => member.Delay is not null).MaxBy(member => member.Delay) is not { } slowest
+    public bool ExplainsSlowestMember =>
+        Window.Members.Where(member => member.Delay is not null).MaxBy(member => member.Delay) is not { } slowest
         || ExplainsSlowness(slowest);
 
     /// <summary>Whether the evidence itself shows that requests wait, or it explains a fault or requests that keep being slow.</summary>
@@ -40,7 +41,8 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
         if (finding.Cause is not { } cause)
         {
             // These are the notes about an endpoint's latest puts.
-            var isAboutPuts = finding.Runbook == AlertCatalog.ProbeSlowWrites.Name || finding.Runbook == AlertCatalog.EndpointWriteStalled.Name;
+            var isAboutPuts = finding.Runbook == AlertCatalog.ProbeSlowWrites.Name
+                || finding.Runbook == AlertCatalog.EndpointWriteStalled.Name;
             return isAboutPuts && IsSymptom(SymptomKind.Slowness, finding.Endpoint, state, finding.Age);
         }
 
@@ -50,7 +52,8 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     }
 
     /// <summary>
-    /// Returns whether a fault is a symptom, regardless of when it began. A fault of the whole cluster must be one on every failing endpoint.
+    /// Returns whether a fault is a symptom, regardless of when it began. A fault of the whole cluster must be one on every failing
+    /// endpoint.
     /// </summary>
     public bool IsSymptom(SymptomKind kind, string? endpoint, ClusterState state, TimeSpan age)
     {
@@ -75,13 +78,16 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     }
 
     /// <summary>A request waits for the member that serves it, for the leader and for a quorum.</summary>
-    private bool IsOnPath(string endpoint) => Evidence.Affects(endpoint) || Window.IncludesLeaderOrQuorum(Evidence.Finding.DegradedEndpoints);
+    private bool IsOnPath(string endpoint) =>
+        Evidence.Affects(endpoint) || Window.IncludesLeaderOrQuorum(Evidence.Finding.DegradedEndpoints);
 
     private bool IsLargeEnough(TimeSpan delay) => MaxAmplification * Evidence.Latency >= delay;
 
     private bool ExplainsSlowness(MemberWindow member) => IsOnPath(member.Label) && IsLargeEnough(member.Delay ?? TimeSpan.Zero);
 
-    /// <summary>A failed request has waited for the whole timeout. Slow requests without a known cause explain only their own member.</summary>
+    /// <summary>
+    /// A failed request has waited for the whole timeout. Slow requests without a known cause explain only their own member.
+    /// </summary>
     private bool CanCauseFailure(EndpointHealth endpoint) =>
         (Evidence.HasKnownCause ? IsOnPath(endpoint.Label) : Evidence.Affects(endpoint.Label))
         && IsLargeEnough(Window.Timeout)

@@ -35,7 +35,8 @@ internal sealed record ClusterWindow(ClusterState State, IReadOnlyList<Finding> 
     /// <summary>Returns whether no write can commit without one of the endpoints, or none could until a recent election.</summary>
     public bool IncludesLeaderOrQuorum(IReadOnlyList<string> endpoints) =>
         endpoints.Contains(State.View.Leader?.Endpoint)
-        || (endpoints.Contains(State.PreviousLeader?.Endpoint) && (State.LeaderSince is not { } since || State.TakenAt - since < 3 * Timeout))
+        || (endpoints.Contains(State.PreviousLeader?.Endpoint)
+            && (State.LeaderSince is not { } since || State.TakenAt - since < 3 * Timeout))
         || Members.Count(member => member.Endpoint.IsResponding && !endpoints.Contains(member.Label)) < State.View.QuorumSize;
 
     /// <summary>

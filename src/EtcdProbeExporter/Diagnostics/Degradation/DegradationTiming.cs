@@ -11,7 +11,9 @@ internal readonly record struct DegradationTiming(TimeSpan Interval, TimeSpan Ti
     /// </summary>
     public static readonly TimeSpan Lasting = TimeSpan.FromSeconds(45);
 
-    /// <summary>The quiet period of a single short event. It is 10 seconds by default, so that the event is over within 30 of its end.</summary>
+    /// <summary>
+    /// The quiet period of a single short event. It is 10 seconds by default, so that the event is over within 30 of its end.
+    /// </summary>
     public TimeSpan ShortQuietPeriod => Confirmation * 2 / 3;
 
     /// <summary>How long a symptom can precede the evidence. etcd records the peer round-trip time only every 30 seconds.</summary>

@@ -44,7 +44,7 @@ internal sealed record DegradationTracker
 
         var window = next.CreateWindow(state, findings, outages, timing);
         var (filter, found) = Filter.Apply(DegradationCauses.FindEvidence(window), window, timing);
-        var tracked = TrackedDegradation.Update(Tracked, found, now, timing);
+        var tracked = TrackedDegradation.Update(Tracked, found, window, timing);
         if (tracked?.IsActive(now, timing) != true || (tracked.Evidence.Finding.Endpoint is { } label && state.FindEndpoint(label) is null))
         {
             return (next with { Filter = filter, Tracked = tracked, Current = null, Baselines = Baselines.Clear() }, findings);
@@ -77,7 +77,8 @@ internal sealed record DegradationTracker
 
     /// <summary>Spares a cluster that is healthy, or only lacks a member, the cost of building a window.</summary>
     private static bool MayShowDegradation(Finding finding, List<string?> outages) =>
-        finding.AlertsIfLasting || (finding is { Cause.Symptom: not SymptomKind.None, Endpoint: not null } && !outages.Contains(finding.Endpoint));
+        finding.AlertsIfLasting
+            || (finding is { Cause.Symptom: not SymptomKind.None, Endpoint: not null } && !outages.Contains(finding.Endpoint));
 
     private static bool HasRecentElection(ClusterState state, DegradationTiming timing) =>
         state.RecentElections is [.., var last] && state.Probes.TakenAt - last < timing.Window;

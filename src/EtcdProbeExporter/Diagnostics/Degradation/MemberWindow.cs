@@ -37,10 +37,14 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
     /// <summary>The median latency of the last three serializable reads, which the member serves alone.</summary>
     public TimeSpan? SerializableRead { get; private init; }
 
-    /// <summary>The faster of the last two serializable reads. It is an upper bound of the current round-trip time from the exporter.</summary>
+    /// <summary>
+    /// The faster of the last two serializable reads. It is an upper bound of the current round-trip time from the exporter.
+    /// </summary>
     public TimeSpan? FastestRead { get; private init; }
 
-    /// <summary>Whether serializable reads and status requests, which no peer can delay, were slow a quarter as often as the others.</summary>
+    /// <summary>
+    /// Whether serializable reads and status requests, which no peer can delay, were slow a quarter as often as the others.
+    /// </summary>
     public bool HasSlowLocalRequests { get; private init; }
 
     /// <param name="start">The start of the window.</param>

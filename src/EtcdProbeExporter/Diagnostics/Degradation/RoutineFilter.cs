@@ -25,7 +25,8 @@ internal sealed class RoutineFilter(ImmutableDictionary<int, RoutineFilter.Strea
 
             // A one-off check cannot wait to see whether the condition lasts.
             var hasLasted = now - streak.Since >= DegradationTiming.Lasting || window.State.IsSingleCheck;
-            streaks = streaks.SetItem(evidence.Priority, new Streak(streak.Since, now, streak.HasPassed || hasLasted || attribution.AffectsClients));
+            var hasPassed = streak.HasPassed || hasLasted || attribution.AffectsClients;
+            streaks = streaks.SetItem(evidence.Priority, new Streak(streak.Since, now, hasPassed));
         }
 
         return (new RoutineFilter(streaks), [.. found.Where(suspects => streaks[suspects[0].Priority].HasPassed)]);

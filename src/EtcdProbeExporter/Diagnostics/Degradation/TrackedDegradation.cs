@@ -19,12 +19,40 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant 
     /// <summary>The longest time after which the evidence returned.</summary>
     private TimeSpan LongestGap { get; init; }
 
+    /// <summary>Whether requests have been slow ever since the evidence was last found, so that the event is not over.</summary>
+    private bool IsStillSlow { get; init; }
+
     /// <summary>Another cause or member that has had the best evidence in every evaluation since the given time.</summary>
     private (DegradationEvidence Evidence, Instant Since)? Challenger { get; init; }
 
     /// <summary>Returns the degradation after another evaluation, or null if there is none to remember.</summary>
     /// <param name="found">The evidence in the window: one list for each cause that has any, best first, with an entry per suspect.</param>
     public static TrackedDegradation? Update(
+        TrackedDegradation? tracked,
+        IReadOnlyList<IReadOnlyList<DegradationEvidence>> found,
+        ClusterWindow window,
+        DegradationTiming timing)
+    {
+        var now = window.State.Probes.TakenAt;
+        var next = Select(tracked, found, now, timing);
+        return next is null ? null : next with { IsStillSlow = window.IsSlow && (next.IsStillSlow || next.LastSeenAt == now) };
+    }
+
+    /// <summary>Whether the quiet period has not passed.</summary>
+    public bool IsActive(Instant now, DegradationTiming timing) => now - LastSeenAt < GetQuietPeriod(timing);
+
+    /// <summary>
+    /// Returns the time without evidence after which the degradation is over. It is short for a hiccup, and outlasts the pauses of a
+    /// recurring fault.
+    /// </summary>
+    public TimeSpan GetQuietPeriod(DegradationTiming timing)
+    {
+        var hasReturned = LongestGap >= timing.ShortQuietPeriod;
+        var isShort = Duration < (hasReturned ? timing.Confirmation : DegradationTiming.Lasting);
+        return isShort && !IsStillSlow ? timing.ShortQuietPeriod : (2 * LongestGap).AtLeast(timing.Window).AtMost(timing.Retention);
+    }
+
+    private static TrackedDegradation? Select(
         TrackedDegradation? tracked, IReadOnlyList<IReadOnlyList<DegradationEvidence>> found, Instant now, DegradationTiming timing)
     {
         if (tracked is null || now - tracked.LastSeenAt > timing.Retention)
@@ -56,21 +84,6 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant 
         }
 
         return (support is null ? tracked : tracked.Continue(support, now, timing)) with { Challenger = (best, since) };
-    }
-
-    /// <summary>Whether the quiet period has not passed.</summary>
-    public bool IsActive(Instant now, DegradationTiming timing) => now - LastSeenAt < GetQuietPeriod(timing);
-
-    /// <summary>
-    /// Returns the time without evidence after which the degradation is over. It is short for a hiccup, and outlasts the pauses of a
-    /// recurring fault.
-    /// </summary>
-    public TimeSpan GetQuietPeriod(DegradationTiming timing)
-    {
-        var hasReturned = LongestGap >= timing.ShortQuietPeriod;
-        return Duration < (hasReturned ? timing.Confirmation : DegradationTiming.Lasting)
-            ? timing.ShortQuietPeriod
-            : (2 * LongestGap).AtLeast(timing.Window).AtMost(timing.Retention);
     }
 
     /// <summary>Whether other evidence, which is the best in this evaluation, becomes the diagnosis.</summary>

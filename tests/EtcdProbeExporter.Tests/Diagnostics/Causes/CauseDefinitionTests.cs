@@ -30,8 +30,9 @@ public sealed class CauseDefinitionTests
     public void Slow_member_comes_before_a_standing_warning()
     {
         var backup = Finding.Create(LatentCauses.BackupOld, null, "the newest backup is old");
+        var state = WithSlowDisk(TestClusters.Healthy(), "m1:2379") with { IsSingleCheck = true };
 
-        Diagnosis.Diagnose(WithSlowDisk(TestClusters.Healthy(), "m1:2379"), backup).FirstStep!.Cause.Name.Should().Be("slow_disk");
+        Diagnosis.Diagnose(state, backup).FirstStep!.Cause.Name.Should().Be("slow_disk");
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class DegradationCauseTests
     [InlineData(0.09, 0.18, false)]
     [InlineData(0.4, 0.8, true)]
     public void Slow_disk_is_critical_if_its_commits_would_page(double fsync, double commit, bool isCritical) =>
-        _cluster.Run(30, Healthy, new(fsync) { Metrics = WithCommits(fsync, commit) }, Healthy)[^1].MostUrgent!.Level.Should()
+        _cluster.Run(60, Healthy, new(fsync) { Metrics = WithCommits(fsync, commit) }, Healthy)[^1].MostUrgent!.Level.Should()
             .Be(isCritical ? Severity.Critical : Severity.Warning);
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class DegradationCauseTests
         var (cause, member, summary) = Diagnose(other, other, new(5, 5) { Metrics = WithPeers((1, 0.2), (2, 0.2)) });
 
         (cause, member).Should().Be(("slow_peer_link", "m3"));
-        summary.Should().EndWith("round-trip time m1 to m3 200 ms, m2 to m3 200 ms (usual: 1 ms)");
+        summary.Should().EndWith("round-trip time m1 to m3 200 ms, m2 to m3 200 ms (usual: up to 1 ms)");
     }
 
     [Theory]
@@ -183,8 +183,10 @@ public sealed class DegradationCauseTests
     private static MemberMetricsSummary WithCommits(double fsync, double commit) =>
         WithFsyncs(fsync) with { BackendCommit = Disk((commit, 20)), RecentBackendCommit = Disk((commit, 4)) };
 
-    private static MemberMetricsSummary WithPeers(params (ulong Id, double Seconds)[] peers) =>
-        Normal with { PeerRoundTrips = [.. peers.Select(peer => new PeerRoundTrip(peer.Id, Peer((peer.Seconds, 4))))] };
+    private static MemberMetricsSummary WithPeers(params (ulong Id, double Seconds)[] peers) => Normal with
+    {
+        PeerRoundTrips = [.. peers.Select(peer => new PeerRoundTrip(peer.Id, Peer((peer.Seconds, 4))) { Usual = Seconds(0.001) })],
+    };
 
     private (string? Cause, string? Member, string? Summary) Diagnose(params SimulatedMember[] members) =>
         _cluster.Run(30, members)[^1] is { FirstStep: { } step, MostUrgent: Finding finding }

@@ -15,16 +15,17 @@ public sealed class DegradationReportingTests
     private readonly SimulatedCluster _cluster = new();
 
     [Theory]
-    [InlineData(nameof(StallLocation.Undetermined), "slow_disk")]
-    [InlineData(nameof(StallLocation.Backend), "backend_hangs")]
-    public void Endpoint_label_keeps_a_specific_cause_that_a_degradation_explains(string stall, string cause)
+    [InlineData(nameof(StallLocation.Undetermined))]
+    [InlineData(nameof(StallLocation.Backend))]
+    [InlineData(nameof(StallLocation.Disk))]
+    public void Endpoint_label_is_the_degradation_wherever_the_member_stalls(string stall)
     {
         var stalled = SlowDisk with { Put = 5, State = EndpointState.WriteStalled, Stall = Enum.Parse<StallLocation>(stall) };
 
         var diagnosis = _cluster.Run(30, Healthy, stalled, Healthy)[^1];
 
         var fault = diagnosis.FindFault(diagnosis.State.Endpoints[1])!;
-        (fault.CausedBy?.Cause!.Name, fault.ReportedCause!.Name).Should().Be(("slow_disk", cause));
+        (fault.CausedBy?.Cause!.Name, fault.ReportedCause!.Name).Should().Be(("slow_disk", "slow_disk"));
     }
 
     [Fact]

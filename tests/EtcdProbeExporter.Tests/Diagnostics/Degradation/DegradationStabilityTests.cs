@@ -54,15 +54,15 @@ public sealed class DegradationStabilityTests
     }
 
     [Fact]
-    public void Degradation_is_resolved_after_a_quiet_minute()
+    public void Lasting_degradation_is_resolved_after_a_quiet_minute()
     {
-        _cluster.Run(30, Healthy, SlowDisk, Healthy);
+        _cluster.Run(60, Healthy, SlowDisk, Healthy);
 
         var quiet = _cluster.Run(70, Healthy, Healthy with { State = EndpointState.Slow }, Healthy);
 
         GetSteps(quiet[..11]).Should().Equal("slow_disk m2");
         quiet[10].MostUrgent!.Text.Should().EndWith("last observed 55 s ago; it counts as resolved after 1 min without a recurrence");
-        quiet[^1].FirstStep!.Action.Should().Be(RemediationAction.Wait);
+        quiet[^1].IsHealthy.Should().BeTrue();
     }
 
     [Fact]
@@ -91,6 +91,36 @@ public sealed class DegradationStabilityTests
     }
 
     [Fact]
+    public void Short_event_keeps_its_cause_and_is_over_soon_after_its_end()
+    {
+        _cluster.Run(20, Healthy, SlowDisk, Healthy);
+
+        var after = _cluster.Run(25, Healthy, Healthy, Healthy);
+
+        GetSteps(after).Should().Equal("slow_disk m2", " ");
+    }
+
+    [Fact]
+    public void Disk_that_delays_no_request_is_reported_once_it_has_lasted()
+    {
+        var member = Healthy with { Metrics = WithFsyncs(0.04) };
+
+        _cluster.Run(45, Healthy, member, Healthy).Should().OnlyContain(diagnosis => diagnosis.IsHealthy && !diagnosis.IsAllClear);
+        GetSteps(_cluster.Run(60, Healthy, member, Healthy)).Should().Equal("slow_disk m2");
+    }
+
+    [Fact]
+    public void Routine_events_do_not_prolong_a_degradation_that_has_ended()
+    {
+        var compacting = Healthy with { Metrics = WithFsyncs(0.04) };
+        _cluster.Run(60, Healthy, SlowDisk, Healthy);
+        _cluster.Run(120, Healthy, Healthy, Healthy);
+
+        Repeat(6, () => [.. _cluster.Run(20, Healthy, compacting, Healthy), .. _cluster.Run(100, Healthy, Healthy, Healthy)])
+            .Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
+    }
+
+    [Fact]
     public void Two_hiccups_are_not_a_lasting_degradation()
     {
         _cluster.Run(5, Healthy, SlowDisk, Healthy);
@@ -103,8 +133,8 @@ public sealed class DegradationStabilityTests
     [Fact]
     public void Incident_closes_although_a_slightly_slow_disk_remains()
     {
-        var member = Healthy with { Metrics = WithFsyncs(0.03) };
-        _cluster.Run(30, member, member with { Put = 0.2, State = EndpointState.Slow }, member);
+        var member = Healthy with { Metrics = WithFsyncs(0.09) };
+        _cluster.Run(30, member, member with { Put = 1.2, State = EndpointState.Slow }, member);
         _cluster.Incident!.Ended.Should().BeNull();
 
         _cluster.Run(120, member, member, member)[^1].FirstStep!.Cause.Name.Should().Be("slow_disk");

@@ -43,7 +43,9 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
 
     /// <summary>The first step is the given one in some evaluation between the onset and the given time.</summary>
     public static Expectation AdvisesOnce(string step, double by) => new(replay =>
-        replay.Evaluations.Any(e => e.Time >= 0 && e.Time <= by && Matches(e.Step, step)) ? null : $"the first step was not '{step}' by {by} s");
+        replay.Evaluations.Any(e => e.Time >= 0 && e.Time <= by && Matches(e.Step, step))
+            ? null
+            : $"the first step was not '{step}' by {by} s");
 
     public static Expectation NeverAdvises(string step) => Always($"the first step is never '{step}'", e => !Matches(e.Step, step));
 

@@ -77,7 +77,8 @@ internal static class FaultRows
         new("partition-on-slow-disks", Advises("nobody_leads", by: 10), HasIncident("no_leader m.")) { Degradation = "slow_disk m." },
         Outage("shared-metrics-url-and-freeze", "silent m2", by: 10, HasNoFiguresOfAnotherMember) with { Degradation = "slow_disk m1" },
         Outage("shared-metrics-url-and-kill", "down m2", by: 5, HasNoFiguresOfAnotherMember) with { Degradation = "slow_disk m1" },
-        Outage("failing-renewals-then-slow-disk", "not_renewed m2", by: 25, HasFinding("slow_disk m1", by: 115), KeepsFault("not_renewed m2", by: 25))
+        Outage("failing-renewals-then-slow-disk", "not_renewed m2", by: 25,
+            HasFinding("slow_disk m1", by: 115), KeepsFault("not_renewed m2", by: 25))
             with { Degradation = "slow_disk m1" },
         Degraded("very-slow-disks", "slow_disk m0", by: 20, HasIncident("slow_disk m0"), HasStableCauseLabels) with
         {

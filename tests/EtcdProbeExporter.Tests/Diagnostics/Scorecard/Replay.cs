@@ -31,13 +31,15 @@ internal sealed class Replay
         public string Step => Format(Diagnosis.FirstStep?.Cause.Name, Diagnosis.FirstStep?.Endpoint);
 
         /// <summary>The findings that require action and that no degradation claims, in the format of <see cref="Step"/>.</summary>
-        public IEnumerable<string> Problems => Diagnosis.Findings.Where(f => f is { Level: not Severity.Info, CausedBy: null }).Select(Format);
+        public IEnumerable<string> Problems =>
+            Diagnosis.Findings.Where(f => f is { Level: not Severity.Info, CausedBy: null }).Select(Format);
 
         /// <summary>The findings that blame a resource, in the format of <see cref="Step"/>.</summary>
         public IEnumerable<string> Blamed => Diagnosis.Findings.Where(f => f.Cause?.IsDegradation == true).Select(Format);
 
         /// <summary>The text of the findings, the first step and the open incident.</summary>
-        public string Text => string.Join('\n', [.. Diagnosis.Findings.Select(f => f.Text), Diagnosis.FirstStep?.Text, Report.Incident?.Sentence]);
+        public string Text =>
+            string.Join('\n', [.. Diagnosis.Findings.Select(f => f.Text), Diagnosis.FirstStep?.Text, Report.Incident?.Sentence]);
 
         public string Format(string? cause, string? endpoint) => Report.State.FindEndpoint(endpoint) is { } member
             ? $"{cause} {DisplayFormat.GetShortName(member.Probes, Report.State.View)}"

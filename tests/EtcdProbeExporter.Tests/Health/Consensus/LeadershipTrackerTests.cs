@@ -20,6 +20,20 @@ public sealed class LeadershipTrackerTests
     }
 
     [Fact]
+    public void New_leader_has_no_term_while_the_members_report_that_of_the_old_one()
+    {
+        (ulong Leader, ulong Term)[] reports = [(1, 2), (2, 2), (2, 2), (2, 3), (0, 3), (2, 3)];
+
+        var terms = reports.Select((report, second) =>
+        {
+            Update(second, report.Leader, report.Term);
+            return _tracker.LeaderTerm;
+        });
+
+        terms.ToList().Should().Equal(2, null, null, 3, null, 3);
+    }
+
+    [Fact]
     public void Term_increase_is_reported_only_for_a_new_highest_term()
     {
         Update(0, leader: 1, term: 2).TermIncreased.Should().BeFalse();
