@@ -57,6 +57,7 @@ internal static class EndpointMetrics
             "etcd_probe_put_excess_seconds",
             "Latency of successful puts through the endpoint in excess of the network baseline. "
                 + "The baseline is the fastest of the last 60 linearizable reads through the endpoint, which take the same network path. "
+                + "It is at least the usual RTT through the member to the leader and its nearest peer. "
                 + "While a member's metrics show that reads wait for its disk or CPU, the baseline is at most the client RTT plus twice the usual peer RTT. "
                 + "Absent if writes are disabled.",
             ExcessBounds,

@@ -38,7 +38,10 @@ internal static class NetworkBaseline
         return baseline.AtMost(client + (2 * farthest));
     }
 
-    /// <summary>Returns the distance from the member to the leader, plus that from the leader to a quorum. It is zero if unknown.</summary>
+    /// <summary>
+    /// Returns the distance from the member to the leader, plus that from the leader to its nearest peer. A quorum is no closer than that.
+    /// The result is zero if the distances are unknown.
+    /// </summary>
     private static TimeSpan GetPeerDelay(MemberStatus? status, List<MemberMetricsSummary> members)
     {
         if (status is null || members.Find(member => member.MemberId == status.Leader)?.PeerRoundTrips is not { Count: > 0 } peers)
@@ -47,7 +50,7 @@ internal static class NetworkBaseline
         }
 
         var toLeader = peers.FirstOrDefault(peer => peer.PeerId == status.MemberId)?.GetDistance() ?? TimeSpan.Zero;
-        return toLeader + peers.Select(peer => peer.GetDistance()).Order().ElementAt((peers.Count - 1) / 2);
+        return toLeader + peers.Min(peer => peer.GetDistance());
     }
 
     private static bool DelaysReads(MemberMetricsSummary member) => member.BackendCommit?.Mean >= SlowDiskLatency

@@ -28,8 +28,9 @@ internal sealed class FindingAges(IReadOnlyDictionary<(string Cause, string? End
             var key = (cause.Name, finding.Endpoint);
             var since = next[key] = Instant.Min(foundSince.GetValueOrDefault(key, now), now);
 
-            // A one-off check cannot wait to see whether the condition lasts.
-            return now - since < cause.NoticePeriod && !state.IsSingleCheck
+            // The causes of a state can take turns, so the state shows how long the condition has lasted. A one-off check cannot wait.
+            var duration = cause.State is null ? now - since : state.FindEndpoint(finding.Endpoint)?.StateDuration;
+            return duration < cause.NoticePeriod && !state.IsSingleCheck
                 ? finding with { Age = now - since, Level = Severity.Info, IsFault = false, AlertsIfLasting = true }
                 : finding with { Age = now - since };
         }

@@ -69,6 +69,12 @@ internal sealed class LeadershipTracker
 
     private void RecordLeaderTerm(ClusterView view)
     {
+        if (view.Leader is not null && view.MaxTerm < _lastAgreedTerm)
+        {
+            // The cluster was restored. An exporter that probes less than a quorum is not reset.
+            (_lastAgreedTerm, _formerLeadersTerm) = (0, 0);
+        }
+
         if (view.Leader is { } leader && leader.MemberId != LastLeader?.Leader.MemberId)
         {
             // The exporter may not have seen the old leader, but a stalled member still reports it.

@@ -161,10 +161,7 @@ internal static partial class EndpointCauses
         PresentTense = "is unresponsive (its process is likely paused or hung)",
         PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
-        Condition = static (endpoint, cluster) =>
-            endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false, Process: not { IsRunning: true } }
-            && ((!MayBeStarting(endpoint) && cluster.PeerTraffic?.IsAlive(endpoint) == false)
-                    || endpoint.Probes.Process is { HasStoppedResponding: true }),
+        Condition = IsProcessHung,
     };
 
     public static readonly Cause LargePacketsLost =
@@ -187,4 +184,9 @@ internal static partial class EndpointCauses
 
     private static IEnumerable<ProbeResult> GetLatestFailures(EndpointHealth endpoint) =>
         endpoint.Probes.Operations.Select(operation => operation.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
+
+    private static bool IsProcessHung(EndpointHealth endpoint, ClusterState cluster) =>
+        endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false, Process: not { IsRunning: true } }
+        && ((!MayBeStarting(endpoint) && cluster.PeerTraffic?.IsAlive(endpoint) == false)
+            || endpoint.Probes.Process is { HasStoppedResponding: true });
 }

@@ -17,7 +17,7 @@ internal static partial class EndpointCauses
         RequiredEvidence = "The last three probes of every operation succeeded, and none of the puts took a second.",
         PresentTense = "was slow and is recovering",
         PastTense = "was slow",
-        NoticePeriod = TimeSpan.MaxValue,
+        NoticePeriod = TimeSpan.FromMinutes(2), // A single short event keeps the endpoint slow for less than this.
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Condition = static (endpoint, _) => !HasFailedAgain(endpoint) && !endpoint.Probes.SlowPuts.IsStillSlow

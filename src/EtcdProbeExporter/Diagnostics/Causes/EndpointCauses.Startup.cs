@@ -7,6 +7,9 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 // Causes for a member that has been started but does not serve clients, or does not stay up.
 internal static partial class EndpointCauses
 {
+    /// <summary>When a member begins to respond, its earlier writes are still timing out. A longer stall has another cause.</summary>
+    private static readonly TimeSpan MaxStallAfterSnapshot = TimeSpan.FromSeconds(20);
+
     // The member serves no clients until it has applied the snapshot (etcd server/embed/serve.go waits for ReadyNotify).
     public static readonly Cause CatchingUp = new("catching_up", AlertCatalog.EndpointDown, RemediationAction.Investigate)
     {
@@ -15,12 +18,11 @@ internal static partial class EndpointCauses
         PastTense = "was catching up",
         ShortText = "catching up",
         State = EndpointState.Unresponsive,
-        Condition = IsReceivingSnapshot,
-
-        // When the member begins to respond, its earlier writes are still timing out.
+        Condition = static (endpoint, cluster) => IsReceivingSnapshot(endpoint, cluster) && !IsProcessHung(endpoint, cluster),
         Replaces = static (_, context) => IsReceivingSnapshot(context.Endpoint, context.State)
             && !IsNewLearner(context.Endpoint, context.State)
-            && context.Endpoint is { State: EndpointState.WriteStalled, PreviousState: EndpointState.Unresponsive },
+            && context.Endpoint is { State: EndpointState.WriteStalled, PreviousState: EndpointState.Unresponsive }
+            && context.Endpoint.StateDuration < MaxStallAfterSnapshot,
         FormatEvidence = static (endpoint, cluster) => IsReceivingSnapshot(endpoint, cluster)
             ? "the leader is sending it a snapshot"
             : "the new learner has not responded to a request yet",
@@ -31,8 +33,9 @@ internal static partial class EndpointCauses
     {
         State = null,
         NoticePeriod = Cause.JoinDuration,
-        Replaces = static (cause, context) =>
-            !cause.IsConnectionFailure && !cause.IsExporterSide && IsNewLearner(context.Endpoint, context.State),
+        Replaces = static (cause, context) => !cause.IsConnectionFailure && !cause.IsExporterSide
+            && IsNewLearner(context.Endpoint, context.State)
+            && (IsReceivingSnapshot(context.Endpoint, context.State) || MayHaveJustJoined(context.Endpoint, context.State)),
     };
 
     // The peer port shows only that the process runs. Without the member's metrics, the other members must show that it has not joined.
@@ -89,7 +92,9 @@ internal static partial class EndpointCauses
         Replaces = static (cause, context) => cause == Flapping && MayBeRollingRestarts(context.Endpoint, context.State),
     };
 
-    /// <summary>Whether another member was restarted in turn with this one. A crash loop soon has one exit more than this allows.</summary>
+    /// <summary>
+    /// Whether another member was restarted about as often as this one. A crash loop soon has one exit more than this allows.
+    /// </summary>
     public static bool MayBeRollingRestarts(EndpointHealth endpoint, ClusterState state) =>
         endpoint.Restarts.Exits == RestartHistory.MinRepeatedExits
         && state.Endpoints.Any(other => other.Label != endpoint.Label && other.Restarts.Exits >= endpoint.Restarts.Exits - 1);
@@ -111,6 +116,10 @@ internal static partial class EndpointCauses
     private static bool IsNewLearner(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint is { Progress: null, PreviousState: not EndpointState.Learner, State: not EndpointState.Foreign }
         && cluster.View.MemberList?.FirstOrDefault(endpoint.PointsTo) is { IsLearner: true };
+
+    /// <summary>A one-off check does not know for how long the member has been unresponsive.</summary>
+    private static bool MayHaveJustJoined(EndpointHealth endpoint, ClusterState cluster) =>
+        !cluster.IsSingleCheck && endpoint.StateDuration < Cause.JoinDuration;
 
     private static bool IsRefusing(EndpointHealth endpoint) => HasProblem(endpoint, ConnectionProblem.ConnectionRefused);
 

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Diagnostics.Degradation;
 /// One degradation, followed from one evaluation to the next. It keeps the diagnosis stable while the evidence is intermittent.
 /// </summary>
 /// <param name="Evidence">The latest evidence for the current cause and member.</param>
-/// <param name="Since">When the evidence for that cause was first found.</param>
+/// <param name="Since">When the evidence for that cause was first found, or returned after the quiet period.</param>
 /// <param name="LastSeenAt">When <paramref name="Evidence"/> was found.</param>
 internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant Since, Instant LastSeenAt)
 {
@@ -105,6 +105,7 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Instant 
     private TrackedDegradation Continue(DegradationEvidence evidence, Instant now, DegradationTiming timing) => this with
     {
         Evidence = evidence,
+        Since = IsActive(now, timing) ? Since : now,
         LastSeenAt = now,
         LongestGap = LongestGap.AtLeast(now - LastSeenAt),
         Duration = Duration + (now - LastSeenAt).AtMost(timing.Interval),

@@ -62,7 +62,7 @@ public sealed class DegradationStabilityTests
 
         GetSteps(quiet[..11]).Should().Equal("slow_disk m2");
         quiet[10].MostUrgent!.Text.Should().EndWith("last observed 55 s ago; it counts as resolved after 1 min without a recurrence");
-        quiet[^1].IsHealthy.Should().BeTrue();
+        quiet[^1].FirstStep!.Action.Should().Be(RemediationAction.Wait);
     }
 
     [Fact]
@@ -118,6 +118,28 @@ public sealed class DegradationStabilityTests
 
         Repeat(6, () => [.. _cluster.Run(20, Healthy, compacting, Healthy), .. _cluster.Run(100, Healthy, Healthy, Healthy)])
             .Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
+    }
+
+    [Fact]
+    public void Endpoint_that_stays_slow_is_not_healthy_between_its_slow_requests()
+    {
+        var recovering = Healthy with { State = EndpointState.Slow };
+
+        _cluster.Run(100, Healthy, recovering, Healthy).Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
+        _cluster.Run(30, Healthy, recovering, Healthy)[^1].IsHealthy.Should().BeFalse();
+    }
+
+    [Fact]
+    public void Degradation_that_returns_does_not_explain_a_stall_that_began_in_its_pause()
+    {
+        var stalled = new SimulatedMember(5, 5);
+        _cluster.Run(20, SlowDisk, Healthy, Healthy);
+        _cluster.Run(60, Healthy, Healthy, Healthy);
+        _cluster.Run(60, Healthy, Healthy, stalled);
+
+        var diagnosis = _cluster.Run(30, SlowDisk, Healthy, stalled)[^1];
+
+        diagnosis.FindFault(diagnosis.State.Endpoints[2])!.CausedBy.Should().BeNull();
     }
 
     [Fact]

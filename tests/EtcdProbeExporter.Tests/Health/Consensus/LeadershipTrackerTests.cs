@@ -34,6 +34,17 @@ public sealed class LeadershipTrackerTests
     }
 
     [Fact]
+    public void Leader_of_a_restored_cluster_has_its_lower_term()
+    {
+        Update(0, leader: 1, term: 56);
+        Update(1, leader: 2, term: 57);
+
+        Update(2, leader: 1, term: 2);
+
+        _tracker.LeaderTerm.Should().Be(2);
+    }
+
+    [Fact]
     public void Term_increase_is_reported_only_for_a_new_highest_term()
     {
         Update(0, leader: 1, term: 2).TermIncreased.Should().BeFalse();
