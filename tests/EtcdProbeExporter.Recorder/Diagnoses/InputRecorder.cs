@@ -35,7 +35,8 @@ internal sealed class InputRecorder : IClusterObserver, IAsyncDisposable
         var flags = new Dictionary<string, IReadOnlyList<string>> { ["--config.file"] = [configurationFile] };
         var cluster = new ConfigurationLoader(flags, _ => null, File.ReadAllText).Load().Configuration!.Clusters.Single();
         var errors = new InternalErrorReporter(_time, NullLogger.Instance);
-        var (context, error) = new ClusterContextFactory(_time, _time.Pauses, errors, NullLoggerFactory.Instance).Create(cluster, cluster.Probe);
+        var (context, error) =
+            new ClusterContextFactory(_time, _time.Pauses, errors, NullLoggerFactory.Instance).Create(cluster, cluster.Probe);
         _start = (_time.Now(), _time.GetUtcNow());
         _monitor = new ClusterMonitor(context ?? throw new InvalidOperationException(error), this);
         _loops = Task.WhenAll(_monitor.RunAsync(_stop.Token), FetchMetricsAsync());
@@ -141,7 +142,8 @@ internal sealed class InputRecorder : IClusterObserver, IAsyncDisposable
         {
             using var response = await MemberMetricsResponse.FetchAsync(_monitor.Cluster, endpoint, "", timeout.Token);
             await MetricLineReader.ReadAsync(response.Body, AddLine, timeout.Token);
-            var sample = response.CreateSample(parser) ?? throw new IOException(response.Error ?? "returned a response without etcd metrics");
+            var sample = response.CreateSample(parser)
+                ?? throw new IOException(response.Error ?? "returned a response without etcd metrics");
             fetch = new(requestedAt, sample.RespondedAt - requestedAt, null) { ResponseTime = sample.ResponseTime, Uptime = sample.Uptime };
         }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException)

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Diagnostics.Degradation;
 
 /// <summary>
-/// Withholds evidence that a routine operation may have left, such as the slow commits of a compaction. Evidence passes once it affects
+/// Suppresses evidence that a routine operation may have left, such as the slow commits of a compaction. Evidence passes once it affects
 /// clients or has lasted. It must do so again after a pause, so that routine events never add up to a condition. The filter is immutable.
 /// </summary>
 internal sealed class RoutineFilter(ImmutableDictionary<int, RoutineFilter.Streak> streaksBySearch)
