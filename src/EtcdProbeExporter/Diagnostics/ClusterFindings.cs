@@ -21,6 +21,8 @@ internal static class ClusterFindings
 
     private const int MaxListedNames = 12;
 
+    private static readonly TimeSpan TermSettlingTime = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan MaxBackupAge = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdBackupOld.older_than"));
 
     private static readonly double MinBackupSizeRatio = RuleValues.Default.GetNumber("EtcdBackupSmall.less_than");
@@ -257,7 +259,11 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> CheckTermsAndVersions(ClusterState state)
     {
         var view = state.View;
-        if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None)
+
+        // The members are queried at different times, so their terms differ for a moment after every election.
+        var followsElection = state.Endpoints.All(endpoint => endpoint.Traits.IsNormal)
+            && state.RecentElections is [.., var last] && state.Probes.TakenAt - last < TermSettlingTime;
+        if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None && !followsElection)
         {
             var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} is at term {m.Status.Term}");
             yield return CreatePendingNote(

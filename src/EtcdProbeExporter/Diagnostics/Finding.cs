@@ -26,6 +26,11 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The cause, or null for a note, which requires no action.</summary>
     public Cause? Cause { get; init; }
 
+    /// <summary>
+    /// A template that replaces the step of the cause, because the evidence answers what that step leaves open. Usually null.
+    /// </summary>
+    public string? StepTemplate { get; init; }
+
     /// <summary>The recommended first step, or null if there is none.</summary>
     public FirstStep? Step { get; init; }
 

@@ -44,7 +44,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var (member, node) = endpoint is null ? ("", "")
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
-        var template = denial is { } reason ? DescribeDeniedStep(cause, reason) : cause.StepTemplate;
+        var template = denial is { } reason ? DescribeDeniedStep(cause, reason) : finding.StepTemplate ?? cause.StepTemplate;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
         {
             Action = denial is null ? cause.Action : RemediationAction.Investigate,

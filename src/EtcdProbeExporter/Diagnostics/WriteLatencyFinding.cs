@@ -58,7 +58,9 @@ internal static class WriteLatencyFinding
         $"a put through {name} took {DisplayFormat.FormatLatency(put.Duration)}";
 
     private static string DescribeRepeated(SlowPutHistory puts, ProbeResult latest, string name) =>
-        $"{puts.DelayedCount} of the last {puts.Count} puts through {name} were slow, and the latest took {DisplayFormat.FormatLatency(latest.Duration)}";
+        $"{puts.DelayedCount} of the last {puts.Count} puts through {name} were slow, "
+            + (latest.ExcessLatency >= SlowPutHistory.DelayedLatency ? "and the latest took " : "but the latest took only ")
+            + DisplayFormat.FormatLatency(latest.Duration);
 
     private static string DescribeBaseline(ProbeResult put) => put.BaselineLatency >= SlowPutHistory.DelayedLatency / 10
         ? $"up to {DisplayFormat.FormatLatency(put.BaselineLatency)} of that is network delay"

@@ -1,5 +1,7 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -97,7 +99,7 @@ internal static class IncidentHeadline
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
         var isExporterSide = cause.IsExporterSide || cause.IsPartial;
         var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
-        var failing = incident.Faults.Where(f => f.Until is null).Select(f => f.Endpoint).ToHashSet();
+        var failing = incident.Faults.Where(f => f.Until is null && FailsWrites(f)).Select(f => f.Endpoint).ToHashSet();
         var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
             .ThenByDescending(e => e.NotWritableSeconds)
             .FirstOrDefault();
@@ -127,7 +129,7 @@ internal static class IncidentHeadline
         }
 
         // Several members may be a quorum, and the cluster probe takes up to one timeout to show that writes have stopped.
-        if (isOngoing && failing.Count(endpoint => endpoint is not null) > 1 && worst is not null)
+        if (isOngoing && failing.Count > 1 && worst is not null)
         {
             return [DescribeEndpointOutage(worst, isWorstFailing, lasting)];
         }
@@ -136,6 +138,9 @@ internal static class IncidentHeadline
             : [DescribeEndpointOutage(worst, isWorstFailing, lasting), isOngoing
                 ? "The cluster is still writable" : "The cluster remained writable"];
     }
+
+    private static bool FailsWrites(Fault fault) =>
+        EnumLabels.Find<EndpointState>(fault.State) is { } state && EndpointStateTraits.Get(state).FailsWrites;
 
     private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing, Func<double, string> lasting)
     {

@@ -104,8 +104,9 @@ internal static class TimelineEventFactory
 
         var name = DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View);
         var hasRecovered = endpoint.IsHealthy && last is { Traits.IsNormal: false };
-        return !current.IsDegraded(endpoint) ? $"{name} is {endpoint.State.Label()}{(hasRecovered ? " again" : "")}"
-            : hasRecovered ? $"{name} is no longer {last!.State.Label()}"
+        return endpoint.State == EndpointState.Learner ? $"{name} is a learner"
+            : !current.IsDegraded(endpoint) ? $"{name} is {endpoint.State.Label()}{(hasRecovered ? " again" : "")}"
+            : hasRecovered ? $"{name} has left the {last!.State.Label()} state, but is still degraded"
             : $"{name} responds";
     }
 

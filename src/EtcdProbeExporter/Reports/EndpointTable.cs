@@ -45,7 +45,7 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
         ?
         [
             new(probes.Address.Label),
-            new(probes.LastMemberId is { } lastMemberId ? EtcdId.Format(lastMemberId) : "-"),
+            new((probes.LastMemberId ?? view.FindMember(probes)?.Id) is { } id ? EtcdId.Format(id) : "-"),
             .. Enumerable.Repeat(new TableCell("-"), MemberColumns.Count - 3),
             new(""),
         ]

@@ -53,7 +53,10 @@ internal static class IncidentChart
             yield return ("writes", [.. GetBands(writable, from, to, s => s == "writable" ? "ok" : "critical")]);
         }
 
-        var names = incident.Faults.Where(f => f.Endpoint is not null).ToLookup(f => f.Endpoint!, f => f.Member);
+        var names = (incident.MemberMetrics ?? []).Select(m => (m.Endpoint, m.Member))
+            .Concat(incident.Cost.Endpoints.Select(e => (e.Endpoint, e.Member)))
+            .Concat(incident.Faults.Select(f => (Endpoint: f.Endpoint ?? "", f.Member)))
+            .ToLookup(named => named.Endpoint, named => named.Member);
         var changes = incident.Timeline.Where(e => e is { Kind: EventKind.State, Endpoint: not null }).ToLookup(e => e.Endpoint!);
         foreach (var endpoint in changes.OrderBy(e => e.Key != incident.Cause.Endpoint)) // The root cause's endpoint comes first.
         {

@@ -29,6 +29,14 @@ public sealed class TimelineEventFactoryTests
     }
 
     [Fact]
+    public void Member_that_responds_as_a_learner_is_called_a_learner()
+    {
+        var learner = TestClusters.CreateState(Healthy.Probes.Endpoints, stateOverrides: (3, EndpointState.Learner, null));
+
+        FormatEvents(Healthy, learner).Should().ContainMatch("*m3:2379 (m3) is a learner");
+    }
+
+    [Fact]
     public void State_change_event_uses_the_finding_and_recovery_event_has_no_duration()
     {
         var unhealthy = WithStateEnteredAt(HistoryRecorder.CreateCluster(leader: 2, 1), 0);

@@ -64,7 +64,7 @@ public sealed class NoticeTests
     [Fact]
     public void Timeline_does_not_call_a_degraded_endpoint_healthy_again() =>
         TimelineEventFactory.FromChanges(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 1, 2)), AllDegraded.Diagnosis)
-            .Select(e => e.Text).Should().Contain("m2:2379 (m2) is no longer unreachable");
+            .Select(e => e.Text).Should().Contain("m2:2379 (m2) has left the unreachable state, but is still degraded");
 
     private static string Render(params ClusterReport[] reports) => new StatusPageRenderer("1", "/metrics").Render(reports, null, "")!;
 }

@@ -92,8 +92,10 @@ internal static class CallExceptionClassifier
             ExceptionDispatchInfo.Throw(exception); // Neither the server nor the network caused this, so it is a bug in the exporter.
         }
 
-        return connection?.GetFinalFailure()
-            ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, exception.GetBaseException().Message);
+        var message = exception.GetBaseException() is HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded }
+            ? "the server closed the connection before it completed the response"
+            : exception.GetBaseException().Message;
+        return connection?.GetFinalFailure() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, message);
     }
 
     // ObjectDisposedException: the handler disposed the stream during a read and reported the cause to another call.

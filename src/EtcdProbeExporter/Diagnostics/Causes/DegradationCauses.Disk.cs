@@ -60,7 +60,8 @@ internal static partial class DegradationCauses
                 .Min()!.Value;
             var latency = ongoing.Max(member => GetDiskLatency(
                 DiskOperation.WalFsync.GetSlower(member.Metrics), DiskOperation.BackendCommit.GetSlower(member.Metrics)))!.Value;
-            yield return new DegradationEvidence(finding with { Level = level }, latency)
+            var step = cause.IsDegradation ? GetSlowDiskStep(suspect, window) : null;
+            yield return new DegradationEvidence(finding with { Level = level, StepTemplate = step }, latency)
             {
                 // The raft loop waits for the WAL, but not for the backend (etcd server/etcdserver/raft.go).
                 CanDelayHeartbeats = HasCriticalFsyncs(window),
@@ -71,6 +72,28 @@ internal static partial class DegradationCauses
         }
 
         TimeSpan? GetLatency(MemberWindow member) => operation.GetSlower(member.Metrics)?.P99;
+    }
+
+    /// <summary>
+    /// Decides whether a leadership transfer would help. Returns null if that is unknown, and the step leaves it to the reader.
+    /// </summary>
+    private static string? GetSlowDiskStep(MemberWindow suspect, ClusterWindow window)
+    {
+        const string ReduceLoad = "Reduce other I/O on the disk of node {node}.";
+        if (window.Leader != suspect)
+        {
+            return window.Leader is null ? null : ReduceLoad;
+        }
+
+        var voters = window.Members.Where(member => member.Endpoint.Probes.Status is { IsLearner: false }).ToList();
+        var slow = voters.FindAll(member => IsSlow(member, DiskOperation.WalFsync) || IsSlow(member, DiskOperation.BackendCommit));
+        if (voters.Except(slow).Any(member => member.Metrics.WalFsync is { Count: > 0 }))
+        {
+            return ReduceLoad
+                + " Member {member} is the leader, so transfer leadership to a member with a fast disk (etcdctl move-leader).";
+        }
+
+        return slow.Count == window.State.View.Voters?.Count ? ReduceLoad : null;
     }
 
     private static bool HasCriticalFsyncs(ClusterWindow window) => window.Members.Any(member =>

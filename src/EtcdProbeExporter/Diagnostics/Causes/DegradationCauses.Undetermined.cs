@@ -14,33 +14,49 @@ internal static partial class DegradationCauses
         let member = window.FindMember(finding.Endpoint)
         where member is { IsSlow: true }
         orderby member != window.Leader
-        let promoted =
-            finding with { Evidence = JoinEvidence(finding.Evidence, DescribeRuledOut(window)), DegradedEndpoints = [member.Label] }
-        select new DegradationEvidence(promoted, GetQueueDelay(member)) { ShowsImpact = true };
+        select new DegradationEvidence(AddRuledOut(finding, member, window), GetQueueDelay(member)) { ShowsImpact = true };
 
-    /// <summary>Names a resource only if every member has a figure for it.</summary>
-    private static string DescribeRuledOut(ClusterWindow window)
+    /// <summary>Adds the resources that the figures of every member rule out, and limits the step to the others.</summary>
+    private static Finding AddRuledOut(Finding finding, MemberWindow suspect, ClusterWindow window)
     {
+        finding = finding with { DegradedEndpoints = [suspect.Label] };
         var members = window.Members;
+        if (suspect.Endpoint.Probes.MetricsError is { IsTimeout: false })
+        {
+            const string Hint =
+                " The exporter cannot read the member's metrics, which may show the cause. Set metrics_url to their address.";
+            return finding with { StepTemplate = finding.Cause!.StepTemplate + Hint };
+        }
+
         if (members.Any(member => member.Metrics.Window == TimeSpan.Zero))
         {
-            return "";
+            return finding;
         }
 
         var (fsync, response) = (members.Max(m => m.Metrics.WalFsync?.P99), members.Max(m => m.Metrics.ResponseTime));
         var roundTrip = PeerLink.FindAll(window.State).Max(link => (TimeSpan?)link.RoundTrip);
-        string[] resources =
-        [
-            window.Delay is { } delay && members.All(member => HasFastDisk(member, delay)) && window.State.HealthyFsyncs is not null
-                ? $"slow disks (WAL fsync p99 up to {Format(fsync)})" : "",
-            RuleOutFactor * response < window.Delay && !members.Any(member => WaitsForCpu(member, window))
-                ? $"a lack of CPU (metrics served in up to {Format(response)})" : "",
-            members.All(member => member.UsualActivity is not null && FindGrowth(member) is null) ? "increased client load" : "",
-            members.All(member => member.Metrics.LeaderChanges == 0) ? "elections" : "",
-        ];
-        return JoinEvidence(
-            resources.Where(text => text.Length > 0).ToList() is { Count: > 0 } excluded
-                ? $"the members' metrics rule out {JoinNames(excluded)}" : "",
-            roundTrip is null ? "" : $"the peer round-trip time is up to {Format(roundTrip)}");
+        var areDisksFast = window.State.HealthyFsyncs is not null && members.All(member => HasFastDisk(member, window.Delay));
+        var hasEnoughCpu = RuleOutFactor * response < window.Delay && !members.Any(member => WaitsForCpu(member, window));
+        var ruledOut = Select(
+            (areDisksFast, $"slow disks (WAL fsync p99 up to {Format(fsync)})"),
+            (hasEnoughCpu, $"a lack of CPU (metrics served in up to {Format(response)})"),
+            (members.All(member => member.UsualActivity is not null && FindGrowth(member) is null), "increased client load"),
+            (members.All(member => member.Metrics.LeaderChanges == 0), "elections"));
+        var remaining = Select(
+            (finding.Cause == EndpointCauses.SlowClientNetwork, "the network path to {endpoint}"),
+            (!areDisksFast, "the disk of node {node}"),
+            (!hasEnoughCpu, "the CPU load of node {node}"),
+            (true, "the peer network (port 2380)"),
+            (true, "the log output of member {member} for slow applies"));
+        return finding with
+        {
+            Evidence = JoinEvidence(
+                finding.Evidence,
+                ruledOut.Count > 0 ? $"the members' metrics rule out {JoinNames(ruledOut)}" : "",
+                roundTrip is null ? "" : $"the peer round-trip time is up to {Format(roundTrip)}"),
+            StepTemplate = areDisksFast || hasEnoughCpu ? $"Cause not determined. Check {JoinNames(remaining)}." : null,
+        };
+
+        static List<string> Select(params (bool Applies, string Text)[] items) => [.. items.Where(i => i.Applies).Select(i => i.Text)];
     }
 }

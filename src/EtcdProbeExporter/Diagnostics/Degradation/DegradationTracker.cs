@@ -121,6 +121,7 @@ internal sealed record DegradationTracker
         finding = age < timing.Confirmation ? finding : finding with
         {
             Level = Severity.Warning,
+            StepTemplate = null, // The leader may have changed since.
             Summary = $"{finding.Summary}, last observed {DisplayFormat.FormatDuration(age)} ago",
             Evidence = $"it counts as resolved after {DisplayFormat.FormatDuration(quietPeriod)} without a recurrence",
         };

@@ -96,7 +96,12 @@ internal sealed class SimulatedCluster
             };
         });
         _states[index] = _states[index].State == member.State ? _states[index] : (member.State, _now);
-        probes = probes with { Operations = [.. operations], Metrics = isDown ? null : member.Metrics with { SampledAt = _now } };
+        probes = probes with
+        {
+            Operations = [.. operations],
+            Metrics = isDown ? null : member.Metrics with { SampledAt = _now },
+            MetricsError = member.MetricsError,
+        };
         return new EndpointHealth(probes, member.State)
         {
             Stall = member.Stall,

@@ -21,6 +21,8 @@ internal sealed record SimulatedMember(double Put = 0.002, double Get = 0.001, d
 
     public MemberMetricsSummary Metrics { get; init; } = SimulatedCluster.WithFsyncs(0.001);
 
+    public MemberMetricsError? MetricsError { get; init; }
+
     public ProbeResult Probe(ProbeOperation operation, Instant endedAt)
     {
         var duration = Seconds(operation switch { ProbeOperation.Put => Put, ProbeOperation.Get => Get, _ => GetLocal });

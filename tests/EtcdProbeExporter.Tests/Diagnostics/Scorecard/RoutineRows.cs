@@ -27,7 +27,7 @@ internal static class RoutineRows
         new("leader-restart-in-stretched-cluster", AdvisesOnce("down m0", by: 5), IsOverSoon, NeverSays("is far from")),
 
         // Leadership and membership
-        new("leader-moved", NeverWarns, OpensNoIncident, NeverSays("is far from")),
+        new("leader-moved", NeverWarns, OpensNoIncident, NeverSays("is far from|terms differ")),
         new("distant-member-becomes-leader", NeverWarns, OpensNoIncident, Mentions("leader m2 is far from .*move-leader", by: 65)),
         new("learner-added-and-promoted", NeverWarns, OpensNoIncident),
         new("learner-joins", NeverWarns, OpensNoIncident, Mentions(@"m3\) is catching up", by: 15)),

@@ -22,6 +22,15 @@ public sealed class CallExceptionClassifierTests
         }
     }
 
+    [Fact]
+    public void Response_that_ends_early_is_described_without_the_framework_error_code()
+    {
+        var thrown = new HttpRequestException("a", new HttpIOException(HttpRequestError.ResponseEnded, "The response ended prematurely."));
+
+        CallExceptionClassifier.ToFailure(thrown, response: null, connection: null).Detail
+            .Should().Be("the server closed the connection before it completed the response");
+    }
+
     [Theory]
     [InlineData("HPackDecodingException")]
     [InlineData("HuffmanDecodingException")]

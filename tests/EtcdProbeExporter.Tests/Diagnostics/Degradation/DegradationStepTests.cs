@@ -1,0 +1,74 @@
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>Tests that the step and the headline of a degradation agree with what the exporter knows. m1 is the leader.</summary>
+public sealed class DegradationStepTests
+{
+    private static readonly SimulatedMember SlowDisk = new(2) { Metrics = WithFsyncs(1) };
+
+    private readonly SimulatedCluster _cluster = new();
+
+    [Fact]
+    public void Leader_with_a_slow_disk_hands_over_to_a_member_with_a_fast_one() =>
+        GetStep(SlowDisk, SlowDisk, Healthy).Should().Contain("Member m1 is the leader, so transfer leadership");
+
+    [Fact]
+    public void Follower_with_a_slow_disk_needs_no_leadership_transfer() =>
+        GetStep(Healthy, SlowDisk, Healthy).Should().Be("Reduce other I/O on the disk of node m2.");
+
+    [Fact]
+    public void Leadership_is_not_transferred_if_every_disk_is_slow() =>
+        GetStep(SlowDisk, SlowDisk, SlowDisk).Should().Be("Reduce other I/O on the disk of node m1.");
+
+    [Fact]
+    public void Leadership_transfer_is_left_to_the_reader_if_the_other_disks_are_unknown()
+    {
+        var unknown = Healthy with { Metrics = new MemberMetricsSummary() };
+
+        GetStep(SlowDisk, unknown, unknown).Should().Contain("If member m1 is the leader and another member has a healthy disk");
+    }
+
+    [Fact]
+    public void Step_omits_a_resource_that_the_finding_rules_out()
+    {
+        var diagnosis = _cluster.Run(30, new(2, 2), new(2, 2), new(2, 2))[^1];
+
+        diagnosis.MostUrgent!.Evidence.Should().Contain("rule out a lack of CPU");
+        diagnosis.FirstStep!.Text.Should().Be("Cause not determined. Check the disk of node m1, the peer network (port 2380) and the log "
+            + "output of member m1 for slow applies.");
+    }
+
+    [Fact]
+    public void Step_says_how_to_enable_metrics_that_cannot_be_read()
+    {
+        var unreadable = new SimulatedMember(2) { Metrics = new(), MetricsError = new MemberMetricsError(At(0), "connection refused") };
+
+        GetStep(Healthy, unreadable, Healthy).Should().EndWith("Set metrics_url to their address.");
+    }
+
+    [Fact]
+    public void Writes_that_succeed_again_on_a_slow_disk_failed_in_the_past_tense()
+    {
+        _cluster.Run(30, Healthy, SlowDisk with { Put = 5, State = EndpointState.WriteStalled }, Healthy);
+        _cluster.Incident!.Sentence.Should().Contain("Writes through m2 have failed for");
+
+        _cluster.Run(15, Healthy, SlowDisk, Healthy);
+
+        _cluster.Incident.Sentence.Should().Contain("Writes through m2 failed for");
+    }
+
+    [Fact]
+    public void Fast_put_after_slow_ones_is_not_presented_as_one_of_them()
+    {
+        _cluster.Run(15, Healthy, new(0.3), Healthy);
+
+        _cluster.Run(5, Healthy, Healthy, Healthy)[0].Findings.Select(finding => finding.Summary)
+            .Should().ContainMatch("3 of the last 10 puts * were slow, but the latest took only 2.0 ms");
+    }
+
+    private string GetStep(params SimulatedMember[] members) => _cluster.Run(30, members)[^1].FirstStep!.Text;
+}
