@@ -27,12 +27,13 @@ internal sealed class FindingAges(IReadOnlyDictionary<(string Cause, string? End
         {
             var key = (cause.Name, finding.Endpoint);
             var since = next[key] = Instant.Min(foundSince.GetValueOrDefault(key, now), now);
+            var age = now - since;
 
-            // The causes of a state can take turns, so the state shows how long the condition has lasted. A one-off check cannot wait.
-            var duration = cause.State is null ? now - since : state.FindEndpoint(finding.Endpoint)?.StateDuration;
+            // A cause that takes over within a state is as serious as that state was when it did. A one-off check cannot wait.
+            var duration = cause.State is null ? age : (state.FindEndpoint(finding.Endpoint)?.StateDuration - age)?.AtLeast(TimeSpan.Zero);
             return duration < cause.NoticePeriod && !state.IsSingleCheck
-                ? finding with { Age = now - since, Level = Severity.Info, IsFault = false, AlertsIfLasting = true }
-                : finding with { Age = now - since };
+                ? finding with { Age = age, Level = Severity.Info, IsFault = false, AlertsIfLasting = true }
+                : finding with { Age = age };
         }
     }
 }

@@ -20,6 +20,9 @@ internal sealed record FaultEvidence
     /// <summary>One entry for each combination of alert, state and cause. The most recently observed one is last.</summary>
     private ImmutableList<Candidate> Candidates { get; init; } = [];
 
+    /// <summary>The fault as it was last observed, which need not be its best-supported description.</summary>
+    public Fault Latest => Candidates[^1].Latest;
+
     /// <summary>Creates the evidence for a fault whose recorded cause has been observed for the given time.</summary>
     public static FaultEvidence Create(Fault fault, double seconds) => new FaultEvidence().Add(fault, seconds);
 

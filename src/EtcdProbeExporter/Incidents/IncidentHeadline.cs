@@ -139,8 +139,9 @@ internal static class IncidentHeadline
                 ? "The cluster is still writable" : "The cluster remained writable"];
     }
 
+    /// <summary>Whether writes fail now. The state in which the fault has spent the most time may be another one.</summary>
     private static bool FailsWrites(Fault fault) =>
-        EnumLabels.Find<EndpointState>(fault.State) is { } state && EndpointStateTraits.Get(state).FailsWrites;
+        EnumLabels.Find<EndpointState>((fault.Evidence?.Latest ?? fault).State) is { } state && EndpointStateTraits.Get(state).FailsWrites;
 
     private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing, Func<double, string> lasting)
     {

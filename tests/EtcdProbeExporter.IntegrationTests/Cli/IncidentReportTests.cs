@@ -36,7 +36,7 @@ public sealed class IncidentReportTests
         var (outage, seconds) = ($"writes through {hung.Name} failed for ", (int)Math.Round(incident.DurationSeconds));
         report.Should().Contain(outage).And.NotContainAny($"{outage}{seconds - 1} s", $"{outage}{seconds + 1} s");
         incident.Timeline.Where(e => e.After == "healthy").Should().NotBeEmpty()
-            .And.AllSatisfy(e => e.Text.Should().MatchRegex(@" is (healthy again|no longer \w+)$", "a state is shorter than its fault"));
+            .And.AllSatisfy(e => e.Text.Should().MatchRegex(" is (healthy again|still degraded)$", "a state is shorter than its fault"));
         incident.Faults.Should().NotContain(f => f.Endpoint == null && f.Text.Contains("rejoining", StringComparison.Ordinal));
     }
 

@@ -82,7 +82,7 @@ public sealed class MembershipTests
         endedIncident.Cause.Endpoint.Should().Be(lost.Endpoint);
         endedIncident.Cost.NotWritableSeconds.Should().Be(0);
         endedIncident.EndedBy.Should().MatchRegex( // The member list may not have been refreshed since the new member published its name.
-            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? is (healthy again|no longer \\w+)$");
+            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? (is healthy again|has left .+ is still degraded)$");
         var timeline = endedIncident.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
             .ToList();
         timeline.Should().HaveCount(4);

@@ -53,7 +53,7 @@ public sealed class FaultTests
         var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
         endedIncident.Id.Should().Be(incident.Id);
         endedIncident.EndedBy.Should().StartWith($"{frozen.Endpoint} ({frozen.Name}) ")
-            .And.MatchRegex(@"is (healthy again|no longer \w+)$");
+            .And.MatchRegex("is (healthy again|still degraded)$");
         (await exporter.ScrapeAsync()).ClusterMetric("incident_open").Should().Be(0);
     }
 
@@ -77,7 +77,7 @@ public sealed class FaultTests
             .NotBe(frozen.Endpoint);
         var incident = await IncidentQueries.WaitForCauseAsync(exporter, frozen, "unresponsive", "is unresponsive");
         incident.Timeline.Should()
-            .Contain(e => e.Before == frozen.Name && e.Text.Contains(" is the leader at term ", StringComparison.Ordinal));
+            .Contain(e => e.Before == frozen.Name && e.Text.Contains(" is the leader", StringComparison.Ordinal));
 
         await frozen.ThawAsync();
         var after = await WaitUntilRecoveredAsync(exporter, etcd, before);

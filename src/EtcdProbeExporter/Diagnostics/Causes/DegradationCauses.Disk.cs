@@ -87,7 +87,7 @@ internal static partial class DegradationCauses
 
         var voters = window.Members.Where(member => member.Endpoint.Probes.Status is { IsLearner: false }).ToList();
         var slow = voters.FindAll(member => IsSlow(member, DiskOperation.WalFsync) || IsSlow(member, DiskOperation.BackendCommit));
-        if (voters.Except(slow).Any(member => member.Metrics.WalFsync is { Count: > 0 }))
+        if (voters.Except(slow).Any(member => member is { Endpoint.Traits.IsUsable: true, Metrics.WalFsync.Count: > 0 }))
         {
             return ReduceLoad
                 + " Member {member} is the leader, so transfer leadership to a member with a fast disk (etcdctl move-leader).";

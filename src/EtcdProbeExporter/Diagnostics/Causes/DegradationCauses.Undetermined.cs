@@ -42,10 +42,11 @@ internal static partial class DegradationCauses
             (hasEnoughCpu, $"a lack of CPU (metrics served in up to {Format(response)})"),
             (members.All(member => member.UsualActivity is not null && FindGrowth(member) is null), "increased client load"),
             (members.All(member => member.Metrics.LeaderChanges == 0), "elections"));
+        var nodes = suspect == window.Leader ? "node {node}" : "node {node} and of the leader";
         var remaining = Select(
             (finding.Cause == EndpointCauses.SlowClientNetwork, "the network path to {endpoint}"),
-            (!areDisksFast, "the disk of node {node}"),
-            (!hasEnoughCpu, "the CPU load of node {node}"),
+            (!areDisksFast && finding.Cause == EndpointCauses.Slow, $"the disk of {nodes}"),
+            (!hasEnoughCpu, $"the CPU load of {nodes}"),
             (true, "the peer network (port 2380)"),
             (true, "the log output of member {member} for slow applies"));
         return finding with

@@ -17,12 +17,13 @@ internal static partial class EndpointCauses
         RequiredEvidence = "The last three probes of every operation succeeded, and none of the puts took a second.",
         PresentTense = "was slow and is recovering",
         PastTense = "was slow",
-        NoticePeriod = TimeSpan.FromMinutes(2), // A single short event keeps the endpoint slow for less than this.
+        NoticePeriod = TimeSpan.FromMinutes(2), // An endpoint that was slow for longer has had more than a short event.
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Condition = static (endpoint, _) => !HasFailedAgain(endpoint) && !endpoint.Probes.SlowPuts.IsStillSlow
             && endpoint.Probes.Operations.All(operation => operation.InFlightDuration < MaxInFlightWhileRecovering
                 && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
+        FormatEvidence = static (_, _) => "its last three probes completed in time",
         Symptom = SymptomKind.Slowness,
     };
 

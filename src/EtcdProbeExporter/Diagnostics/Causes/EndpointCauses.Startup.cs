@@ -18,7 +18,7 @@ internal static partial class EndpointCauses
         PastTense = "was catching up",
         ShortText = "catching up",
         State = EndpointState.Unresponsive,
-        Condition = static (endpoint, cluster) => IsReceivingSnapshot(endpoint, cluster) && !IsProcessHung(endpoint, cluster),
+        Condition = IsReceivingSnapshot,
         Replaces = static (_, context) => IsReceivingSnapshot(context.Endpoint, context.State)
             && !IsNewLearner(context.Endpoint, context.State)
             && context.Endpoint is { State: EndpointState.WriteStalled, PreviousState: EndpointState.Unresponsive }
@@ -109,9 +109,11 @@ internal static partial class EndpointCauses
     private static bool MayBeStarting(EndpointHealth endpoint) =>
         endpoint is { PreviousState: EndpointState.Unreachable, Probes.AcceptsConnections: true };
 
+    /// <summary>The leader's transfer does not end when the receiver hangs.</summary>
     private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster) =>
         cluster.View.FindMember(endpoint.Probes) is var (id, _)
-        && cluster.FindEndpoint(cluster.View.Leader?.Endpoint)?.Probes.Metrics?.SnapshotReceivers.Contains(id) == true;
+        && cluster.FindEndpoint(cluster.View.Leader?.Endpoint)?.Probes.Metrics?.SnapshotReceivers.Contains(id) == true
+        && !(endpoint.State == EndpointState.Unresponsive && IsProcessHung(endpoint, cluster));
 
     private static bool IsNewLearner(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint is { Progress: null, PreviousState: not EndpointState.Learner, State: not EndpointState.Foreign }

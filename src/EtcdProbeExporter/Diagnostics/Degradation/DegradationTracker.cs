@@ -63,7 +63,7 @@ internal sealed record DegradationTracker
         // The degradation keeps its incident open between two faults, but it must not become the cause of an unrelated outage.
         var hasOtherFault = others.Except(consequences).Any(finding => finding is { IsFault: true, Level: Severity.Critical });
         tracked = tracked with { LastFaultAt = hasFault ? now : hasOtherFault ? null : tracked.LastFaultAt };
-        var root = CreateFinding(tracked, consequences, now, timing);
+        var root = CreateFinding(tracked, consequences, state, timing);
         next = next with
         {
             Filter = filter,
@@ -115,13 +115,14 @@ internal sealed record DegradationTracker
             : explained;
     }
 
-    private static Finding CreateFinding(TrackedDegradation tracked, List<Finding> consequences, Instant now, DegradationTiming timing)
+    private static Finding CreateFinding(
+        TrackedDegradation tracked, List<Finding> consequences, ClusterState state, DegradationTiming timing)
     {
+        var now = state.Probes.TakenAt;
         var (finding, age, quietPeriod) = (tracked.Evidence.Finding, now - tracked.LastSeenAt, tracked.GetQuietPeriod(timing));
         finding = age < timing.Confirmation ? finding : finding with
         {
             Level = Severity.Warning,
-            StepTemplate = null, // The leader may have changed since.
             Summary = $"{finding.Summary}, last observed {DisplayFormat.FormatDuration(age)} ago",
             Evidence = $"it counts as resolved after {DisplayFormat.FormatDuration(quietPeriod)} without a recurrence",
         };
@@ -129,6 +130,7 @@ internal sealed record DegradationTracker
         {
             Level = consequences.Append(finding).Min(f => f.Level),
             IsFault = now - tracked.LastFaultAt < quietPeriod,
+            StepTemplate = state.TakenAt - state.LeaderSince < age ? null : finding.StepTemplate, // It was written for another leader.
         };
     }
 }

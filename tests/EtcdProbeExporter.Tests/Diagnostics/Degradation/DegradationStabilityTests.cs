@@ -62,7 +62,7 @@ public sealed class DegradationStabilityTests
 
         GetSteps(quiet[..11]).Should().Equal("slow_disk m2");
         quiet[10].MostUrgent!.Text.Should().EndWith("last observed 55 s ago; it counts as resolved after 1 min without a recurrence");
-        quiet[^1].FirstStep!.Action.Should().Be(RemediationAction.Wait);
+        quiet[^1].IsHealthy.Should().BeTrue();
     }
 
     [Fact]
@@ -125,8 +125,10 @@ public sealed class DegradationStabilityTests
     {
         var recovering = Healthy with { State = EndpointState.Slow };
 
-        _cluster.Run(100, Healthy, recovering, Healthy).Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
-        _cluster.Run(30, Healthy, recovering, Healthy)[^1].IsHealthy.Should().BeFalse();
+        _cluster.Run(150, Healthy, recovering, Healthy).Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
+        _cluster.Run(5, Healthy, recovering with { Get = 5 }, Healthy);
+
+        _cluster.Run(40, Healthy, recovering, Healthy).Should().OnlyContain(diagnosis => !diagnosis.IsHealthy);
     }
 
     [Fact]

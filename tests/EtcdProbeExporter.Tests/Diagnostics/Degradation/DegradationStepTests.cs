@@ -33,6 +33,19 @@ public sealed class DegradationStepTests
     }
 
     [Fact]
+    public void Member_that_is_failing_is_no_reason_to_transfer_leadership() =>
+        _cluster.Run(30, SlowDisk, SlowDisk, new(5, 5) { Stall = StallLocation.Disk })[^1].Findings
+            .Should().NotContain(finding => finding.StepText.Contains("so transfer leadership"));
+
+    [Fact]
+    public void Step_stays_the_same_in_the_pauses_of_a_slow_disk()
+    {
+        _cluster.Run(60, Healthy, SlowDisk, Healthy);
+
+        _cluster.Run(40, Healthy, Healthy, Healthy)[^1].FirstStep!.Text.Should().Be("Reduce other I/O on the disk of node m2.");
+    }
+
+    [Fact]
     public void Step_omits_a_resource_that_the_finding_rules_out()
     {
         var diagnosis = _cluster.Run(30, new(2, 2), new(2, 2), new(2, 2))[^1];
@@ -59,6 +72,20 @@ public sealed class DegradationStepTests
         _cluster.Run(15, Healthy, SlowDisk, Healthy);
 
         _cluster.Incident.Sentence.Should().Contain("Writes through m2 failed for");
+    }
+
+    [Fact]
+    public void Tense_of_the_failed_writes_follows_the_current_state_of_a_flapping_member()
+    {
+        for (var i = 0; i < 8; i++)
+        {
+            _cluster.Run(20, Healthy, Down, Healthy);
+            _cluster.Run(40, Healthy, Healthy, Healthy);
+        }
+
+        _cluster.Incident!.Sentence.Should().Contain("Writes through m2 failed for");
+        _cluster.Run(10, Healthy, Down, Healthy);
+        _cluster.Incident.Sentence.Should().Contain("Writes through m2 have failed for");
     }
 
     [Fact]

@@ -24,6 +24,7 @@ internal sealed class SimulatedCluster
     private readonly List<ProbeResult>[] _results = [[], [], []];
     private readonly List<Instant> _elections = [];
     private readonly (EndpointState State, Instant Since)[] _states = new (EndpointState, Instant)[3];
+    private readonly OutageHistory[] _outages = [OutageHistory.None, OutageHistory.None, OutageHistory.None];
     private DisruptionMemory _memory = DisruptionMemory.None;
     private IncidentTracker _tracker = new(10 * Interval);
     private Instant _now = At(1000);
@@ -96,6 +97,7 @@ internal sealed class SimulatedCluster
             };
         });
         _states[index] = _states[index].State == member.State ? _states[index] : (member.State, _now);
+        _outages[index] = _outages[index].Update(member.State, _now);
         probes = probes with
         {
             Operations = [.. operations],
@@ -105,6 +107,7 @@ internal sealed class SimulatedCluster
         return new EndpointHealth(probes, member.State)
         {
             Stall = member.Stall,
+            Outages = _outages[index],
             EnteredAt = _states[index].Since,
             StateDuration = _now - _states[index].Since,
         };
