@@ -27,11 +27,11 @@ public sealed class PartitionTests
         var during = await exporter.EventuallyAsync(
             s => etcd.Endpoints.All(e => GetState(s, e) == (e == etcd.Endpoints[oldLeader] ? "no_leader" : "healthy"))
                 && s.Text.Samples("etcd_probe_cluster_leader_info")
-                    .Any(l => l.Labels["leader_endpoint"] is { Length: > 0 } current && current != etcd.Endpoints[oldLeader]),
-            "the other members follow a new leader, and the old leader has stepped down",
+                    .Any(l => l.Labels["leader_endpoint"] is { Length: > 0 } current && current != etcd.Endpoints[oldLeader])
+                && s.ClusterMetric("writable") == 1, // The first write can succeed a tick after the new leader is known.
+            "the other members follow a new leader and accept writes, and the old leader has stepped down",
             40);
 
-        during.ClusterMetric("writable").Should().Be(1);
         during.ClusterMetric("failure_tolerance").Should().Be(0);
         during.ClusterMetric("leaders_claimed").Should().Be(1);
 
