@@ -32,9 +32,6 @@ internal readonly record struct SlowPutHistory
     /// <summary>Whether one of the last three puts took at least <see cref="DelayedLatency"/>.</summary>
     public bool IsStillDelayed => (Delayed & LatestPuts) != 0;
 
-    /// <summary>Whether one of the last three puts took at least <see cref="SlowLatency"/>.</summary>
-    public bool IsStillSlow => (Slow & LatestPuts) != 0;
-
     private ushort Recorded { get; init; }
 
     private ushort Delayed { get; init; }

@@ -14,13 +14,13 @@ internal static partial class EndpointCauses
     // The endpoint stays in the slow state until ten ticks have succeeded again.
     public static readonly Cause RecoveringFromSlow = new("slow_no_more", AlertCatalog.ProbeSlowWrites, RemediationAction.Wait)
     {
-        RequiredEvidence = "The last three probes of every operation succeeded, and none of the puts took a second.",
+        RequiredEvidence = "The last three probes of every operation succeeded, and none of the puts was slow.",
         PresentTense = "was slow and is recovering",
         PastTense = "was slow",
         NoticePeriod = TimeSpan.FromMinutes(2), // An endpoint that was slow for longer has had more than a short event.
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
-        Condition = static (endpoint, _) => !HasFailedAgain(endpoint) && !endpoint.Probes.SlowPuts.IsStillSlow
+        Condition = static (endpoint, _) => !HasFailedAgain(endpoint) && !endpoint.Probes.SlowPuts.IsStillDelayed
             && endpoint.Probes.Operations.All(operation => operation.InFlightDuration < MaxInFlightWhileRecovering
                 && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
         FormatEvidence = static (_, _) => "its last three probes completed in time",

@@ -145,6 +145,11 @@ public sealed class DegradationStabilityTests
     }
 
     [Fact]
+    public void Endpoint_whose_puts_are_still_delayed_is_not_recovering() =>
+        _cluster.Run(30, Healthy, new(0.4) { State = EndpointState.Slow }, Healthy)
+            .Should().OnlyContain(diagnosis => !diagnosis.IsHealthy && !diagnosis.Findings.Any(f => f.Text.Contains("recovering")));
+
+    [Fact]
     public void Two_hiccups_are_not_a_lasting_degradation()
     {
         _cluster.Run(5, Healthy, SlowDisk, Healthy);
