@@ -4,6 +4,7 @@ using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
@@ -150,6 +151,18 @@ public sealed class MemberMetricsFindingsTests
 
         Diagnosis.Diagnose(state with { RecentElections = [.. Enumerable.Repeat(At(1000 - secondsAgo), elections)] })
             .IsAllClear.Should().Be(isAllClear);
+    }
+
+    [Theory]
+    [InlineData(5, false)]
+    [InlineData(30, true)]
+    public void Terms_that_still_differ_some_time_after_an_election_give_a_note(int secondsAgo, bool hasNote)
+    {
+        var state = TestClusters.CreateState(
+            [.. Enumerable.Range(1, 3).Select(n => TestClusters.CreateEndpoint(n, TestMembers.Status((ulong)n, 1, n == 3 ? 2UL : 3UL)))]);
+        state = state with { Probes = state.Probes with { TakenAt = At(1000) }, RecentElections = [At(1000 - secondsAgo)] };
+
+        Diagnosis.Diagnose(state).Findings.Any(f => f.Runbook == AlertCatalog.TermDivergence.Name).Should().Be(hasNote);
     }
 
     /// <summary>The core cannot read the rule settings, so it has its own copies.</summary>

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Probing;
@@ -27,6 +28,22 @@ public sealed class NetworkBaselineTests
 
         NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), status: null, store).TotalMilliseconds
             .Should().BeApproximately(expectedMs, 0.01);
+    }
+
+    /// <summary>The distant peers may be learners or removed members, which no write waits for.</summary>
+    [Theory]
+    [InlineData(0.2, 201)]
+    [InlineData(0.001, 176)]
+    public void Baseline_of_the_leader_is_at_least_the_distance_to_its_nearest_peer(double nearest, double expectedMs)
+    {
+        var store = new MemberMetricsStore();
+        store.Register("m1");
+        store.Add("m1", Sample(5) with { MemberId = 1, PeerRoundTrips = [CreatePeer(2, nearest), CreatePeer(3, 0.3), CreatePeer(4, 0.3)] });
+
+        NetworkBaseline.Estimate(Seconds(0.176), Seconds(0.001), TestMembers.Status(1, leader: 1), store).TotalMilliseconds
+            .Should().BeApproximately(expectedMs, 0.01);
+
+        static PeerRoundTrip CreatePeer(ulong id, double seconds) => PeerRoundTrip.SinceStart(id, Peer((seconds, 1000)));
     }
 
     [Fact]

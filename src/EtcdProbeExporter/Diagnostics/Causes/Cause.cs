@@ -60,7 +60,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
         init;
     }
 
-    /// <summary>How long the cause is only a notice, because routine operations have it too and it affects no client.</summary>
+    /// <summary>How long the cause is only a notice, because it also occurs in routine operations and affects no client.</summary>
     public TimeSpan NoticePeriod { get; init; }
 
     /// <summary>Returns the rank of the finding's step, or null for the rank that follows from the other properties.</summary>

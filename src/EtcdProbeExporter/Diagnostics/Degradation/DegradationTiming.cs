@@ -12,7 +12,7 @@ internal readonly record struct DegradationTiming(TimeSpan Interval, TimeSpan Ti
     public static readonly TimeSpan Lasting = TimeSpan.FromSeconds(45);
 
     /// <summary>
-    /// The quiet period of a single short event. It is 10 seconds by default, so that the event is over within 30 of its end.
+    /// The quiet period of a single short event. It is 10 seconds by default, so that the event is over within 30 seconds of its end.
     /// </summary>
     public TimeSpan ShortQuietPeriod => Confirmation * 2 / 3;
 

@@ -17,17 +17,20 @@ public sealed class CatchingUpTests
         EndpointState.Unresponsive);
 
     [Theory]
-    [InlineData(300, "catching_up")]
-    [InlineData(0, "frozen")]
-    public void Member_that_is_sent_a_snapshot_is_frozen_if_its_peer_traffic_stops(double receivedBytes, string cause)
+    [InlineData(300, false, "catching_up")]
+    [InlineData(0, false, "frozen")]
+    [InlineData(300, true, "catching_up")]
+    [InlineData(0, true, "frozen")]
+    public void Member_that_is_sent_a_snapshot_is_frozen_if_its_peer_traffic_stops(double receivedBytes, bool isLearner, string cause)
     {
         var traffic = new PeerTrafficSamples(
         [
             new PeerTrafficSample(At(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),
             new PeerTrafficSample(At(7), 2, 2, new Dictionary<ulong, double> { [1] = 100 + receivedBytes }),
         ]);
+        var state = CreateState(Unresponsive with { StateDuration = Seconds(300) }, isSentSnapshot: true, isLearner ? [1] : []);
 
-        GetCause(CreateState(Unresponsive, isSentSnapshot: true) with { PeerTraffic = traffic }).Should().Be(cause);
+        GetCause(state with { PeerTraffic = traffic }).Should().Be(cause);
     }
 
     [Theory]
