@@ -11,7 +11,10 @@ internal sealed record WriteStallHistory
 {
     public static readonly WriteStallHistory None = new();
 
-    /// <summary>How long a blocked backend may be a defragmentation, which cannot be ruled out without the member's metrics.</summary>
+    /// <summary>
+    /// How long a blocked backend may be a defragmentation, which cannot be ruled out without the member's metrics. Only the first stall in
+    /// <see cref="OutageHistory.Window"/> gets this allowance, or a backend that keeps blocking would never alert.
+    /// </summary>
     private static readonly TimeSpan DefragmentationAllowance = TimeSpan.FromSeconds(90);
 
     /// <summary>How long a location is remembered after the evidence for it was last seen.</summary>
@@ -44,10 +47,12 @@ internal sealed record WriteStallHistory
         };
     }
 
-    /// <summary>Returns the stall that the alerts should act on, or null if there is none.</summary>
-    public WriteStall? FindCurrent(EndpointHealth health, ClusterSnapshot cluster)
+    /// <summary>
+    /// Returns the current stall, or null if there is none. A stopped raft index or a waiting put points to this member only if the cluster
+    /// is writable.
+    /// </summary>
+    public WriteStall? FindCurrent(EndpointHealth health, Instant now, bool isClusterWritable)
     {
-        var now = cluster.TakenAt;
         if (health.State == EndpointState.Defragmenting)
         {
             return new(WriteStallKind.Defragmentation, health.StateDuration);
@@ -55,7 +60,7 @@ internal sealed record WriteStallHistory
 
         if (Stalls.Spans is [.., (var startedAt, null)])
         {
-            return new(Classify(health, cluster, now - startedAt), now - startedAt);
+            return new(Classify(health, now, isClusterWritable, now - startedAt), now - startedAt);
         }
 
         if (Stalls.Spans is [var first, .., (_, { } endedAt)] && now - endedAt < MaxRecurringPause && Stalls.Downtime > MinRecurringTime)
@@ -63,12 +68,12 @@ internal sealed record WriteStallHistory
             return new(WriteStallKind.Recurring, now - first.StartedAt);
         }
 
-        return cluster.IsWritable == true && GetInFlightDuration(health, now) is { } age && age >= MinInFlight
+        return isClusterWritable && GetInFlightDuration(health, now) is { } age && age >= MinInFlight
             ? new(WriteStallKind.InFlight, age)
             : null;
     }
 
-    private WriteStallKind Classify(EndpointHealth health, ClusterSnapshot cluster, TimeSpan duration)
+    private WriteStallKind Classify(EndpointHealth health, Instant now, bool isClusterWritable, TimeSpan duration)
     {
         if (health.State == EndpointState.ApplyStalled)
         {
@@ -76,15 +81,16 @@ internal sealed record WriteStallHistory
         }
 
         // The raft index also stops on a member that has no leader, and in a cluster that commits nothing.
-        if (IsRecent(WalBlockedAt) && cluster.IsWritable == true && health.Probes.Status is not { HasLeader: false })
+        if (IsRecent(WalBlockedAt) && isClusterWritable && health.Probes.Status is not { HasLeader: false })
         {
             return WriteStallKind.Disk;
         }
 
-        var mayBeDefragmenting = health.Stall == StallLocation.Backend && !IsRecent(UnexplainedAt) && duration < DefragmentationAllowance;
+        var mayBeDefragmenting = health.Stall == StallLocation.Backend && !IsRecent(UnexplainedAt)
+            && Stalls.Spans.Length == 1 && duration < DefragmentationAllowance;
         return mayBeDefragmenting ? WriteStallKind.Defragmentation : WriteStallKind.Other;
 
-        bool IsRecent(Instant? time) => time is { } at && cluster.TakenAt - at < LocationRetention;
+        bool IsRecent(Instant? time) => time is { } at && now - at < LocationRetention;
     }
 
     /// <summary>
@@ -103,7 +109,7 @@ internal sealed record WriteStallHistory
 
 internal readonly record struct WriteStall(WriteStallKind Kind, TimeSpan Duration);
 
-/// <summary>The values of the <c>kind</c> label of <c>etcd_probe_endpoint_stall_seconds</c>, whose help text explains them.</summary>
+/// <summary>The values of the <c>kind</c> label of the stall metrics, whose help text explains them.</summary>
 internal enum WriteStallKind
 {
     Disk,

@@ -131,11 +131,19 @@ internal static class EndpointMetrics
                 + "apply: committed entries are not being applied. other: any other stall. "
                 + "recurring: writes succeed again, but were repeatedly stalled for over 40% of the last five minutes, and within the last 90s. "
                 + "in_flight: a put has been running for over 500ms, and the endpoint is not classified as stalled yet. "
-                + "defragmentation: the member is defragmenting, or may be because only its backend has been blocked, for under 90s.",
+                + "defragmentation: the member is defragmenting, or may be because only its backend has been blocked, "
+                + "for under 90s and for the first time in five minutes.",
             ["kind"],
-            e => e.Endpoint.WriteStalls.FindCurrent(e.Endpoint, e.Cluster.Probes) is var (kind, duration)
+            e => e.FindWriteStall(isClusterWritable: e.Cluster.Probes.IsWritable == true) is var (kind, duration)
                 ? [new(duration.TotalSeconds, kind.Label())]
                 : [])
+        .Gauge(
+            "etcd_probe_endpoint_write_stall_seconds",
+            "Like etcd_probe_endpoint_stall_seconds, but every kind is always present, and is 0 unless it applies. "
+                + "The kinds disk and in_flight do not require the cluster to be writable, "
+                + "because an exporter that probes only the stalled member cannot know that. The alert rules check it across all exporters.",
+            ["kind"],
+            GetWriteStallSamples)
         .Gauge(
             "etcd_probe_endpoint_large_values_lost",
             "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. "
@@ -204,10 +212,21 @@ internal static class EndpointMetrics
             "Age of the oldest running probe of the endpoint at scrape time, or 0 if no probe is running.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(e.GetInFlightDuration(o).TotalSeconds, o.Operation.Label())));
+
+    /// <summary>A stall that began in this evaluation has no duration yet, and is reported as 1 ms because 0 means no stall.</summary>
+    private static IEnumerable<Sample> GetWriteStallSamples(EvaluatedEndpoint endpoint)
+    {
+        var stall = endpoint.FindWriteStall(isClusterWritable: true);
+        return EnumLabels.All<WriteStallKind>()
+            .Select(kind => new Sample(stall?.Kind == kind ? Math.Max(stall.Value.Duration.TotalSeconds, 0.001) : 0, kind.Label()));
+    }
 }
 
 /// <summary>Pairs the health of an endpoint with the cluster state that it belongs to.</summary>
 internal readonly record struct EvaluatedEndpoint(ClusterState Cluster, EndpointHealth Endpoint)
 {
     public EndpointSnapshot Probes => Endpoint.Probes;
+
+    public WriteStall? FindWriteStall(bool isClusterWritable) =>
+        Endpoint.WriteStalls.FindCurrent(Endpoint, Cluster.Probes.TakenAt, isClusterWritable);
 }

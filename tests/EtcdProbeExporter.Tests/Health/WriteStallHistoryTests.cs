@@ -41,6 +41,17 @@ public sealed class WriteStallHistoryTests
         Run(1, Stalled(StallLocation.Backend))!.Value.Kind.Should().Be(WriteStallKind.Other);
     }
 
+    [Theory]
+    [InlineData(10, false)]
+    [InlineData(310, true)]
+    public void Backend_that_blocks_again_within_five_minutes_is_not_excused_again(int pauseSeconds, bool isExcused)
+    {
+        Run(80, Stalled(StallLocation.Backend));
+        Run(pauseSeconds, Healthy);
+
+        Run(1, Stalled(StallLocation.Backend))!.Value.Kind.Should().Be(isExcused ? WriteStallKind.Defragmentation : WriteStallKind.Other);
+    }
+
     [Fact]
     public void Blocked_backend_counts_at_once_after_a_stall_elsewhere()
     {
@@ -103,7 +114,6 @@ public sealed class WriteStallHistoryTests
             _history = _history.Update(health, At(++_now));
         }
 
-        var cluster = TestClusters.CreateSnapshot([health.Probes]) with { TakenAt = At(_now), IsWritable = isWritable };
-        return _history.FindCurrent(health, cluster);
+        return _history.FindCurrent(health, At(_now), isWritable);
     }
 }
