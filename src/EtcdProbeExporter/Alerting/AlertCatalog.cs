@@ -67,6 +67,11 @@ internal static class AlertCatalog
     public static readonly Alert ProbeInternalError = Get("EtcdProbeInternalError");
     public static readonly Alert ConfigRefused = Get("EtcdProbeConfigRefused");
 
+    public static readonly IReadOnlyList<Alert> DiskLatencyAlerts = [WalFsyncSlowTicket, BackendCommitSlowTicket];
+    public static readonly IReadOnlyList<Alert> DiskAlerts = [DiskStalled, .. DiskLatencyAlerts];
+    public static readonly IReadOnlyList<Alert> BudgetAlerts =
+        [Get("EtcdWriteErrorBudgetBurn", "page"), Get("EtcdWriteLatencyBudgetBurn", "page")];
+
     /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
 

@@ -6,8 +6,12 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <param name="Rank">Decides between the diagnoses of several exporters. The highest one is used.</param>
 internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
 {
+    /// <summary>The rank of evidence about data, which no other diagnosis reaches. The rule etcd:diagnosis:info compares with it.</summary>
+    private const int DataRank = 6;
+
     /// <summary>
-    /// Returns the diagnosis, or null if nothing fails or is slow. An old backup or an expiring certificate explains no other alert.
+    /// Returns the diagnosis, or null if nothing fails, is slow or puts data at risk. An old backup or an expiring certificate explains no
+    /// other alert.
     /// </summary>
     public static AlertDiagnosis? Create(Diagnosis diagnosis)
     {
@@ -17,7 +21,7 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
         }
 
         var isCritical = diagnosis.Findings.Any(finding => finding is { Level: Severity.Critical, IsFault: true });
-        var rank = cause.IsExporterSide ? 1 : 2 + (isCritical ? 2 : 0) + (cause.RequiredEvidence.Length > 0 ? 1 : 0);
+        var rank = cause.IsAboutData ? DataRank : cause.IsExporterSide ? 1 : 2 + (isCritical ? 2 : 0) + (cause.RequiredEvidence.Length > 0 ? 1 : 0);
         var step = problem.IsFault ? diagnosis.FirstStep : problem.Step;
         return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, rank);
     }

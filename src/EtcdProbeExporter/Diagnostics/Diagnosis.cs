@@ -26,7 +26,9 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// </summary>
     public Finding? MostUrgentFault { get; init; }
 
-    /// <summary>The fault that ranks first or, without one, the slowness that does. Null if nothing is slow or failing.</summary>
+    /// <summary>
+    /// The evidence about data or the fault that ranks first or, without either, the slowness that does. Null if there is none of them.
+    /// </summary>
     public Finding? Problem { get; init; }
 
     /// <summary>What changed when the problem began, or null if nothing is slow or failing.</summary>
@@ -52,7 +54,8 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var (degradation, explained) = memory.Degradation.Update(state, observed, memory);
         var findings = explained
             .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate) })
-            .OrderBy(f => f.Level).ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.
+            .OrderBy(f => f.Level).ThenByDescending(f => f.IsAboutData)
+            .ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.
             .ToList();
         var ranked = Ranking.Rank(findings, state);
         var (urgent, fault) = (ranked.FirstOrDefault(), ranked.Find(f => f.IsFault));
@@ -67,7 +70,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         {
             MostUrgent = urgent,
             MostUrgentFault = fault,
-            Problem = problem,
+            Problem = urgent is { IsAboutData: true } ? urgent : problem,
             Memory = next with { Ages = ages, Degradation = degradation, Changes = changes },
         };
     }

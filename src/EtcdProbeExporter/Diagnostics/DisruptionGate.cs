@@ -16,17 +16,19 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <item>The other voting members form a quorum without this one, according to fresh samples.</item>
 /// <item>A fresh sample shows that the member's writes fail, or a hash comparison shows that its data differs.</item>
 /// </list>
-/// At most one member passes at a time, and another one only after <see cref="DiagnosisMemory.Cooldown"/>.
+/// At most one member passes at a time, and another one only after <see cref="DiagnosisMemory.Cooldown"/>. While there is evidence that
+/// data differs or was lost, only the step for that evidence may change a member, and no other step may even start one.
 /// </summary>
 internal static class DisruptionGate
 {
     public static GateDecision Evaluate(DiagnosisMemory memory, ClusterState state, IReadOnlyList<Finding> findings)
     {
         var now = state.Probes.TakenAt;
+        var isDataAtRisk = findings.Any(f => f.IsAboutData);
         if (now < memory.EvaluatedAt) // An evaluation that arrives out of order proves nothing.
         {
             return new GateDecision(
-                memory with { Suspects = memory.Suspects.Clear() }, null, ImmutableDictionary<string, GateDenial>.Empty);
+                memory with { Suspects = memory.Suspects.Clear() }, null, ImmutableDictionary<string, GateDenial>.Empty, isDataAtRisk);
         }
 
         // Nothing is known about a gap between evaluations, so evidence has not held across it.
@@ -40,7 +42,9 @@ internal static class DisruptionGate
         foreach (var (endpoint, cause) in candidates)
         {
             var others = state.View.Voters?.Where(v => !candidates.Exists(c => c.Endpoint.PointsTo(v.Member)));
-            var denial = FindBroaderProblem(state, findings) ?? (HaveQuorum(others, state, memory) ? null : GateDenial.NeededForQuorum);
+            var denial = FindBroaderProblem(state, findings)
+                ?? (isDataAtRisk && !cause.IsAboutData ? GateDenial.DataAtRisk
+                    : HaveQuorum(others, state, memory) ? null : GateDenial.NeededForQuorum);
             var evidence = FindEvidence(endpoint, cause, state, memory);
             if (denial is not null || evidence is null || now - evidence.EndedAt > memory.MaxSampleAge)
             {
@@ -69,7 +73,7 @@ internal static class DisruptionGate
             }
         }
 
-        return new GateDecision(next with { Suspects = suspects }, approved, denials);
+        return new GateDecision(next with { Suspects = suspects }, approved, denials, isDataAtRisk);
     }
 
     private static bool IsReplacement(Cause cause) => cause.Action == RemediationAction.Replace;
@@ -145,15 +149,21 @@ internal static class DisruptionGate
 /// <param name="Memory">The memory for the next evaluation.</param>
 /// <param name="Approved">The only disruptive action that may be advised, or null.</param>
 /// <param name="Denials">The reason for each endpoint whose step did not pass.</param>
+/// <param name="IsDataAtRisk">Whether there is evidence that data differs or was lost.</param>
 internal sealed record GateDecision(
-    DiagnosisMemory Memory, (string Endpoint, RemediationAction Action)? Approved, IReadOnlyDictionary<string, GateDenial> Denials)
+    DiagnosisMemory Memory,
+    (string Endpoint, RemediationAction Action)? Approved,
+    IReadOnlyDictionary<string, GateDenial> Denials,
+    bool IsDataAtRisk)
 {
-    /// <summary>Returns why the step of a finding is denied, or null if it is approved or not disruptive.</summary>
-    public GateDenial? FindDenial(Finding finding) =>
-        finding.Cause is not { IsDisruptive: true } cause || (Approved is var (endpoint, action)
-            && endpoint == finding.Endpoint && action == cause.Action)
-            ? null
-            : Denials.GetValueOrDefault(finding.Endpoint ?? "", GateDenial.Unconfirmed);
+    /// <summary>Returns why the step of a finding is denied, or null if it is approved or needs no approval.</summary>
+    public GateDenial? FindDenial(Finding finding) => finding.Cause switch
+    {
+        { StartsMember: true } when IsDataAtRisk => GateDenial.DataAtRisk,
+        { IsDisruptive: true } cause when Approved != (finding.Endpoint, cause.Action) =>
+            Denials.GetValueOrDefault(finding.Endpoint ?? "", GateDenial.Unconfirmed),
+        _ => null,
+    };
 }
 
 /// <summary>The reason that a disruptive step is denied.</summary>
@@ -162,6 +172,7 @@ internal enum GateDenial
     Unconfirmed,
     ExpiredCertificate,
     SplitBrain,
+    DataAtRisk,
     NoQuorum,
     NeededForQuorum,
     AnotherMember,

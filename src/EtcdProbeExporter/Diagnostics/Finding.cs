@@ -70,6 +70,8 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     public Cause? ReportedCause => Cause?.IsMatchedByRules != true
         && CausedBy is { Cause.IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) ? root.Cause : Cause;
 
+    public bool IsAboutData => Cause?.IsAboutData == true;
+
     public bool IsSlowness => Impact is not null || Cause?.Symptom == SymptomKind.Slowness;
 
     /// <summary>Whether the cause is of a kind that always results from another fault.</summary>

@@ -89,11 +89,19 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that
     /// member is stopped, and moving its clients helps as long as the rest of the cluster works.
     /// </summary>
-    private static string DescribeDeniedStep(Cause cause, GateDenial denial) => $"{GetInvestigation(cause)} {DescribeDenial(denial)}"
-        + (cause.Action == RemediationAction.Stop
-            && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember
-            ? " If a Kubernetes API server uses only this member, take it out of its load balancer."
-            : "");
+    private static string DescribeDeniedStep(Cause cause, GateDenial denial)
+    {
+        if (cause.StartsMember)
+        {
+            return "Do not start any member yet: the members' data may differ. "
+                + "Back up every data directory first, as the runbook EtcdConsistencyViolation describes.";
+        }
+
+        var canMoveClients = cause.Action == RemediationAction.Stop
+            && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember or GateDenial.DataAtRisk;
+        return $"{GetInvestigation(cause)} {DescribeDenial(denial)}"
+            + (canMoveClients ? " If a Kubernetes API server uses only this member, take it out of its load balancer." : "");
+    }
 
     private static string GetInvestigation(Cause cause) => cause.Action switch
     {
@@ -106,6 +114,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     {
         GateDenial.ExpiredCertificate => "Leave the member running: an expired certificate may explain the problem.",
         GateDenial.SplitBrain => "Leave the member running: a split brain may explain the problem.",
+        GateDenial.DataAtRisk => "Leave the member running: the members' data may differ.",
         GateDenial.NoQuorum => "Leave the member running: the cluster has likely lost quorum.",
         GateDenial.NeededForQuorum => "Leave the member running: the cluster may need it for quorum.",
         GateDenial.AnotherMember => "Leave the member running: a step for another member is pending or was just taken.",

@@ -15,7 +15,8 @@ internal static class Ranking
         return
         [
             .. findings.Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info })
-                .OrderBy(finding => finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding))
+                .OrderByDescending(finding => finding.IsAboutData)
+                .ThenBy(finding => finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding))
                 .ThenByDescending(finding => finding.Impact == Impact.AllWrites)
                 .ThenBy(finding => ignoresSeverity ? Severity.Critical : finding.Level)
                 .ThenByDescending(finding => (finding.Cause!.IsDegradation, IsTracked: finding.Impact is not null))

@@ -92,10 +92,10 @@ internal static class StatusTextFormatter
 
     /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
     private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident) =>
-        incident?.Sentence ?? report.Headline
-            ?? (report.Diagnosis.MostUrgent is { } urgent ? $"{(urgent.Cause!.IsDegradation ? urgent.Summary : urgent.Text)}."
-                : StatusWording.FindNotice(report.Diagnosis) is { } notice ? $"{notice.Summary}."
-                : DisplayFormat.FormatClusterSummary(report.State));
+        (incident?.Sentence ?? report.Headline) is { } sentence ? StatusWording.LeadWithDataEvidence(sentence, report.Diagnosis)
+            : report.Diagnosis.MostUrgent is { } urgent ? $"{(urgent.Cause!.IsDegradation ? urgent.Summary : urgent.Text)}."
+            : StatusWording.FindNotice(report.Diagnosis) is { } notice ? $"{notice.Summary}."
+            : DisplayFormat.FormatClusterSummary(report.State);
 
     private static void WriteFindings(
         StringBuilder text, Diagnosis diagnosis, bool useColor, int width, ClusterConfiguration? cluster)

@@ -24,9 +24,16 @@ internal static class StatusWording
     /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. Null if there is no problem.
     /// </summary>
     public static string? GetProblem(ClusterReport report) =>
-        report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident) ? incident.Sentence
+        report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident)
+            ? LeadWithDataEvidence(incident.Sentence, report.Diagnosis)
             : (report.Diagnosis.MostUrgent ?? FindNotice(report.Diagnosis)
                 ?? report.Diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info))?.Summary;
+
+    /// <summary>Puts a consistency violation before the headline of an incident. It is not a fault, so no incident names it.</summary>
+    public static string LeadWithDataEvidence(string headline, Diagnosis diagnosis) =>
+        diagnosis.MostUrgent is { IsAboutData: true, IsFault: false, Cause: { } cause }
+            ? $"The cluster {cause.PresentTense}. {headline}"
+            : headline;
 
     public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, AlertsIfLasting: true };
 

@@ -29,6 +29,23 @@ public sealed class AlertDiagnosisTests
     }
 
     [Theory]
+    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "m0", true)]
+    [InlineData("leader-disk-hangs", "EtcdEndpointWriteStalled", "m0", true)]
+    [InlineData("leader-disk-hangs", "EtcdDiskStalled", "m1", false)]
+    [InlineData("leader-disk-hangs", "EtcdConsistencyViolation", "", false)]
+    [InlineData("leader-disk-hangs", "EtcdWriteErrorBudgetBurn", "", false)]
+    [InlineData("very-slow-disks", "EtcdBackendCommitSlow", "m1", true)]
+    [InlineData("very-slow-disks", "EtcdWriteLatencyBudgetBurn", "", true)]
+    [InlineData("leader-starved-of-cpu", "EtcdWalFsyncSlow", "m0", true)]
+    [InlineData("two-members-killed", "EtcdWriteErrorBudgetBurn", "", true)]
+    [InlineData("two-members-killed", "EtcdWalFsyncSlow", "m1", false)]
+    [InlineData("two-members-killed", "EtcdAlarmNoSpace", "", false)]
+    public void Diagnosis_explains_only_the_alerts_that_follow_from_it(string scenario, string alert, string member, bool isExplained) =>
+        new Replay(InputRecording.Load(scenario), scrapeInterval: null).Evaluations.Where(e => e.Time is > 30 and < 45)
+            .Select(evaluation => ExplainedAlerts.Find(evaluation.Diagnosis).Contains((alert, member)))
+            .Distinct().Should().Equal(isExplained);
+
+    [Theory]
     [InlineData("compaction")]
     [InlineData("many-clients")]
     [InlineData("open-files-nearly-exhausted")]

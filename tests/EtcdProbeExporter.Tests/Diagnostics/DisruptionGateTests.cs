@@ -7,6 +7,7 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Incidents;
@@ -48,6 +49,29 @@ public sealed class DisruptionGateTests
         var actions = sequence.Run(state, 10).Concat(sequence.Run(statusHangs, 10)).Select(d => d.FirstStep!.Action);
 
         actions.Should().Equal([.. Enumerable.Repeat(RemediationAction.Investigate, 6), .. Enumerable.Repeat(RemediationAction.Stop, 14)]);
+    }
+
+    [Theory]
+    [InlineData(true, 5, false)]
+    [InlineData(false, 5, false)]
+    [InlineData(true, 61, true)]
+    [InlineData(false, 61, true)]
+    public void No_member_is_started_or_stopped_for_an_hour_after_a_consistency_violation(bool isDown, int minutesAgo, bool isAdvised)
+    {
+        var violation = new ConsistencyViolation(ViolationKind.RevisionDivergence, "what");
+        var state = CreateCluster(isDown ? Member.Down : Member.WalStalled, Member.Healthy, Member.Healthy) with
+        {
+            Violations = [new RecordedViolation(TestClusters.Now.AddMinutes(-minutesAgo), violation)],
+        };
+
+        var diagnosis = DiagnosisSequence.Sustain(state);
+
+        diagnosis.Findings.Any(f => f.Step?.Action is RemediationAction.Start or RemediationAction.Stop).Should().Be(isAdvised);
+        string?[] leaders = [diagnosis.FirstStep!.Cause.Name, diagnosis.Findings[0].Cause?.Name, diagnosis.Problem!.Cause!.Name];
+        leaders.Should().AllSatisfy(cause => (cause == "inconsistent").Should().Be(!isAdvised));
+        (AlertDiagnosis.Create(diagnosis)!.Rank == 6).Should().Be(!isAdvised);
+        StatusWording.LeadWithDataEvidence("m1 is down.", diagnosis).Should()
+            .Be(isAdvised ? "m1 is down." : "The cluster violated a consistency guarantee. m1 is down.");
     }
 
     [Fact]

@@ -81,6 +81,18 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Whether one observation proves the cause, however brief it was.</summary>
     public bool IsConclusive { get; init; }
 
+    /// <summary>
+    /// Whether the cause is evidence that the members' data differs or that data was lost. It ranks above all other causes, and no step for
+    /// another cause starts, stops or restarts a member meanwhile.
+    /// </summary>
+    public bool IsAboutData { get; init; }
+
+    /// <summary>Whether the step starts a member, either as its action or after it.</summary>
+    public bool StartsMember { get => field || Action == RemediationAction.Start; init; }
+
+    /// <summary>The alerts, other than <see cref="Alert"/>, that the cause explains. They give its step instead of their own.</summary>
+    public IReadOnlyList<Alert> AlsoExplains { get; init; } = [];
+
     /// <summary>Whether the endpoint fronts several members, so that only some of its requests are affected.</summary>
     public bool IsPartial { get; init; }
 

@@ -20,6 +20,7 @@ internal static class ClusterCauses
         PastTense = "had no leader",
         Specificity = Specificity.Consequence,
         StopsWrites = true,
+        StartsMember = true,
         FindUrgency = static (_, _, _) => Urgency.NoLeader,
     };
 
@@ -67,6 +68,7 @@ internal static class ClusterCauses
         PresentTense = "has a split brain",
         PastTense = "had a split brain",
         IsConclusive = true,
+        IsAboutData = true,
     };
 
     public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
@@ -81,6 +83,7 @@ internal static class ClusterCauses
         PresentTense = "violated a consistency guarantee",
         PastTense = "violated a consistency guarantee",
         IsConclusive = true,
+        IsAboutData = true,
     };
 
     /// <summary>

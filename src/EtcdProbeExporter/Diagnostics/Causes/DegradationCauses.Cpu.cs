@@ -15,6 +15,7 @@ internal static partial class DegradationCauses
         PastTense = "lacked CPU or memory",
         Specificity = Specificity.Vague,
         IsDegradation = true,
+        AlsoExplains = AlertCatalog.DiskLatencyAlerts,
     };
 
     private static IEnumerable<DegradationEvidence> FindCpuStarvation(ClusterWindow window)

@@ -17,6 +17,7 @@ internal static partial class DegradationCauses
             PastTense = "had a slow disk",
             Specificity = Specificity.Vague,
             IsDegradation = true,
+            AlsoExplains = AlertCatalog.DiskAlerts,
         };
 
     public static readonly Cause SlowCommits = SlowFsyncs with { Alert = AlertCatalog.BackendCommitSlowTicket };

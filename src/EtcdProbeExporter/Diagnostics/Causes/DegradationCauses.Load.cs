@@ -21,6 +21,7 @@ internal static partial class DegradationCauses
         PastTense = "was overloaded by clients",
         Specificity = Specificity.Vague,
         IsDegradation = true,
+        AlsoExplains = AlertCatalog.DiskLatencyAlerts,
     };
 
     /// <summary>

@@ -85,6 +85,8 @@ internal static partial class EndpointCauses
             PastTense = "had data that differed from the other members",
             State = EndpointState.Corrupt,
             StopsWrites = true,
+            IsAboutData = true,
+            AlsoExplains = [AlertCatalog.ConsistencyViolation],
             Condition = HasHashMismatch,
             StepRunbook = Cause.StartupRunbook,
         };
@@ -104,6 +106,7 @@ internal static partial class EndpointCauses
             PastTense = "had a CORRUPT alarm, although the data of all members matched",
             State = EndpointState.Corrupt,
             StopsWrites = true,
+            IsAboutData = true,
             Condition = static (_, cluster) => cluster.HashComparison is { AllMatch: true, MemberCount: var compared }
                 && compared == cluster.View.Voters?.Count,
         };
@@ -114,6 +117,7 @@ internal static partial class EndpointCauses
         PastTense = "had a CORRUPT alarm",
         State = EndpointState.Corrupt,
         StopsWrites = true,
+        IsAboutData = true,
     };
 
     /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>

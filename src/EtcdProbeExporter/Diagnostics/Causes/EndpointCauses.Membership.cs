@@ -35,6 +35,8 @@ internal static partial class EndpointCauses
         PastTense = "was in the original cluster, but the other endpoints formed a new one",
         State = EndpointState.Foreign,
         Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
+        IsAboutData = true,
+        AlsoExplains = [AlertCatalog.SplitBrainPage],
         FindUrgency = static (_, _, _) => Urgency.DataAtRisk,
     };
 
@@ -45,6 +47,8 @@ internal static partial class EndpointCauses
             PresentTense = "belongs to another cluster",
             PastTense = "belonged to another cluster",
             State = EndpointState.Foreign,
+            IsAboutData = true,
+            AlsoExplains = [AlertCatalog.SplitBrainPage],
         };
 
     public static readonly Cause Rejoining = new("rejoins", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
@@ -117,6 +121,7 @@ internal static partial class EndpointCauses
         State = EndpointState.NoLeader,
         Specificity = Specificity.Consequence,
         StopsWrites = true,
+        StartsMember = true,
     };
 
     // A stale claim is a symptom. If the disk is the cause, the finding for the stall has the evidence and the step.

@@ -30,6 +30,7 @@ internal static partial class EndpointCauses
             PresentTense = "cannot write its WAL to disk",
             PastTense = "could not write its WAL to disk",
             ShortText = "disk stalled",
+            AlsoExplains = AlertCatalog.DiskAlerts,
             State = EndpointState.WriteStalled,
             StallLocations = [StallLocation.Wal, StallLocation.Disk],
             Condition = static (endpoint, _) => endpoint.Stall == StallLocation.Disk || IsWalWriteBlocked(endpoint.Probes),

@@ -48,6 +48,7 @@ internal static partial class EndpointCauses
         PresentTense = "is running but has not joined the cluster",
         PastTense = "was running but had not joined the cluster",
         ShortText = "running, not joined",
+        StartsMember = true,
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, cluster) => IsRunningWithoutServing(endpoint) && (endpoint.Probes.Process!.HasLeader is { } hasLeader
             ? !hasLeader

@@ -1,0 +1,57 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Causes;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// Finds the alerts that a diagnosis explains. They give the step of the diagnosis, and every other critical alert keeps its own. For
+/// example, a defragmentation does not explain why a member has stopped writing its WAL.
+/// </summary>
+internal static class ExplainedAlerts
+{
+    /// <summary>
+    /// Returns the name of each explained alert with its subject, which is empty for the whole cluster. A member is listed by its name and
+    /// by its endpoint, because an alert may have only one of those labels.
+    /// </summary>
+    public static IEnumerable<(string Alert, string Subject)> Find(Diagnosis diagnosis)
+    {
+        if (diagnosis.Problem is not { } problem)
+        {
+            return [];
+        }
+
+        var explained =
+            from finding in diagnosis.Findings
+            where finding.Cause is not null && Explains(problem, finding, diagnosis)
+            from alert in GetAlerts(finding)
+            from subject in GetSubjects(finding, diagnosis)
+            select (alert.Name, subject);
+        return explained.Distinct();
+    }
+
+    private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)
+    {
+        if ((finding.CausedBy ?? finding).Cause?.Name == problem.Cause!.Name)
+        {
+            return true;
+        }
+
+        // While the cluster commits nothing, requests fail on its healthy members too.
+        var failsWithCluster = diagnosis.State.Probes.IsWritable == false && finding.Cause!.Symptom == SymptomKind.Failure;
+        return !problem.IsAboutData && (finding.IsAlwaysConsequence || failsWithCluster);
+    }
+
+    /// <summary>The budgets count the writes of the cluster probe, which fails over, so only a problem of all writes burns them.</summary>
+    private static IEnumerable<Alert> GetAlerts(Finding finding) =>
+    [
+        finding.Cause!.Alert,
+        .. finding.Cause.AlsoExplains,
+        .. finding.Cause.StopsWrites || finding.Impact == Impact.AllWrites ? AlertCatalog.BudgetAlerts : [],
+    ];
+
+    /// <summary>A finding about the whole cluster applies to each of its members.</summary>
+    private static IEnumerable<string> GetSubjects(Finding finding, Diagnosis diagnosis) => diagnosis.State.Endpoints
+        .Where(e => finding.Endpoint is null || finding.Endpoint == e.Label || finding.DegradedEndpoints.Contains(e.Label))
+        .SelectMany(e => (string[])[e.Label, diagnosis.State.View.FindMember(e.Probes)?.Name ?? ""])
+        .Append("");
+}
