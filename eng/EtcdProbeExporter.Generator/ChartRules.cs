@@ -48,18 +48,12 @@ internal static class ChartRules
             return record;
         }
 
-        var labels = new JsonObject { ["severity"] = alert.SeveritySetting.Key };
-        if (alert.NodeLabel is not null)
-        {
-            labels["node"] = format(alert.NodeLabel);
-        }
-
         var description = new JsonObject
         {
             ["alert"] = alert.Name,
             ["enabled"] = alert.EnabledSetting.Key,
             ["expr"] = format(alert.Expression),
-            ["labels"] = labels,
+            ["labels"] = new JsonObject { ["severity"] = alert.SeveritySetting.Key },
             ["annotations"] = new JsonObject
             {
                 ["summary"] = alert.Summary,

@@ -1,6 +1,6 @@
 # Unless runbook_url and dashboard_url are set, alerts link to an exporter that probes the cluster.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'Links point to the exporter that probes the alert''s cluster'

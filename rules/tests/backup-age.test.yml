@@ -1,6 +1,6 @@
 # A backup that ages for more than a day. Test time and file timestamps both start at 0.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 5m
 tests:
   - name: 'EtcdBackupOld fires after 26 hours, resolves with the next backup, and ignores a backup that is two hours late'

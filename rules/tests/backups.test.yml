@@ -1,6 +1,6 @@
 # Backup alerts. Test time and file timestamps both start at 0.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 1m
 tests:
   - name: 'EtcdBackupOld fires for missing or unlistable backups, unless another exporter sees a backup'

@@ -1,6 +1,6 @@
 # Which exporters count toward the budgets. The bad writes begin at 10m. Each check lists the alerts that have fired so far.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'Failed and slow writes that both exporters see burn the budgets'
@@ -149,3 +149,69 @@ tests:
         exp_samples:
           - { labels: '{alertname="EtcdWriteErrorBudgetBurn"}', value: 1 }
           - { labels: '{alertname="EtcdWriteLatencyBudgetBurn"}', value: 1 }
+  - name: 'After a rollout, writes that only one new exporter loses burn no budget'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="old-a:10379"}', values: '0+12x19 stale' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="old-a:10379"}', values: '0x19 stale' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="old-a:10379"}', values: '0+60x19 stale' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="old-b:10379"}', values: '0+12x19 stale' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="old-b:10379"}', values: '0x19 stale' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="old-b:10379"}', values: '0+60x19 stale' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '_x20 0+12x12' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '_x20 0x4 2+2x7' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '_x20 1200+60x12' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '_x20 0+12x12' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '_x20 0x12' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '_x20 1200+60x12' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1d]))'
+        eval_time: 30m
+        exp_samples: []
+  - name: 'After a rollout, writes that both new exporters lose burn the budget'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="old-a:10379"}', values: '0+12x19 stale' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="old-a:10379"}', values: '0x19 stale' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="old-a:10379"}', values: '0+60x19 stale' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="old-b:10379"}', values: '0+12x19 stale' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="old-b:10379"}', values: '0x19 stale' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="old-b:10379"}', values: '0+60x19 stale' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '_x20 0+12x12' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '_x20 0x4 2+2x7' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '_x20 1200+60x12' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '_x20 0+12x12' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '_x20 0x4 2+2x7' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '_x20 1200+60x12' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1d]))'
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="EtcdWriteErrorBudgetBurn"}', value: 1 }
+  - name: 'After a short outage, writes that only one exporter loses burn no budget'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x32' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x2 12x19 14+2x9' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x32' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x32' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x2 12x29' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x32' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[10m]))'
+        eval_time: 28m
+        exp_samples: []
+  - name: 'After a short outage, writes that both exporters lose burn the budget'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x32' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x2 12x19 14+2x9' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x32' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x32' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x2 12x19 14+2x9' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x32' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[10m]))'
+        eval_time: 28m
+        exp_samples:
+          - { labels: '{alertname="EtcdWriteErrorBudgetBurn"}', value: 1 }

@@ -1,6 +1,6 @@
 # Certificate alerts. Test time starts at 0, so a certificate's expiry timestamp equals its remaining lifetime at the start.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 1m
 tests:
   - name: 'Long-lived certificates warn 30 days and page one day before expiry; an expiring CA alerts until it is renewed'

@@ -1,6 +1,6 @@
 # One exporter per node, with the node target label that the Helm chart and the kustomizations add.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'An alert names the Node and links to an exporter'
@@ -8,6 +8,8 @@ tests:
     input_series:
       - series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m1 is stalled.",first_step="Check it.",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '2x80'
+      - series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 is stalled.",alert="EtcdEndpointWriteStalled",subject="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '1x40'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x80'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'
@@ -46,7 +48,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Run etcd-probe-exporter check."
+              description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "http://10.0.0.1:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod"
@@ -56,6 +58,8 @@ tests:
     input_series:
       - series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m1 is stalled.",first_step="Check it.",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '2x80'
+      - series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 is stalled.",alert="EtcdEndpointWriteStalled",subject="10.0.0.2:2379",instance="10.0.0.1:10379",node="cp-1",job="any"}'
+        values: '1x40'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.1:10379",node="cp-1",job="any"}'
         values: '0x80'
       - series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",instance="10.0.0.2:10379",node="cp-2",job="any"}'

@@ -1,6 +1,6 @@
 # Forecasts based on a week of data. One day is 48 samples.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
 evaluation_interval: 30m
 tests:
   - name: 'An uncompacted database warns a week before it is full and resolves after compaction; slow or one-time growth does not warn'

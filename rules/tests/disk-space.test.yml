@@ -68,12 +68,16 @@ tests:
       - { series: 'etcd_probe_disk_size_bytes{job="any",instance="no-size"}', values: '0x10' }
       - { series: 'etcd_probe_disk_free_inodes{job="any",instance="inodes-11"}', values: '110x10' }
       - { series: 'etcd_probe_disk_inodes{job="any",instance="inodes-11"}', values: '1000x10' }
+      - { series: 'etcd_probe_disk_free_bytes{job="any",instance="inodes-11"}', values: '5e10x10' }
       - { series: 'etcd_probe_disk_free_inodes{job="any",instance="inodes-9"}', values: '90x10' }
       - { series: 'etcd_probe_disk_inodes{job="any",instance="inodes-9"}', values: '1000x10' }
+      - { series: 'etcd_probe_disk_free_bytes{job="any",instance="inodes-9"}', values: '5e10x10' }
       - { series: 'etcd_probe_disk_free_inodes{job="any",instance="inodes-6"}', values: '60x10' }
       - { series: 'etcd_probe_disk_inodes{job="any",instance="inodes-6"}', values: '1000x10' }
+      - { series: 'etcd_probe_disk_free_bytes{job="any",instance="inodes-6"}', values: '5e10x10' }
       - { series: 'etcd_probe_disk_free_inodes{job="any",instance="inodes-4"}', values: '40x10' }
       - { series: 'etcd_probe_disk_inodes{job="any",instance="inodes-4"}', values: '1000x10' }
+      - { series: 'etcd_probe_disk_free_bytes{job="any",instance="inodes-4"}', values: '5e10x10' }
     promql_expr_test:
       - expr: 'group by (instance, resource, severity) (ALERTS{alertname="EtcdDiskSpaceLow",alertstate="firing"})'
         eval_time: 10m

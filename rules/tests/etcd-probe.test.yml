@@ -1,6 +1,6 @@
 # Alerts based on the exporter's probes. In promtool notation, 1x7 is eight samples of 1, one per interval.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'EtcdClusterWritesFailing (critical) fires only for the affected cluster and resolves'
@@ -174,7 +174,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "m-a on node a (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "m-a on node a (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
@@ -207,7 +207,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Linearizable reads through an etcd endpoint are stalled."
-              description: "m-a on node a (prod): linearizable reads have timed out for 1 minute. Do now: Run etcd-probe-exporter check."
+              description: "m-a on node a (prod): linearizable reads have timed out for 1 minute. Do now: Search its log output for ReadIndex warnings, and run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointReadStalled"

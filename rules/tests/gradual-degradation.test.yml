@@ -1,6 +1,6 @@
 # Gradual problems: growth, aging and slowdowns that cause no failed requests.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
 evaluation_interval: 2m
 tests:
   - name: 'A multi-second stall every five minutes warns and resolves; a single election does not warn'

@@ -1,5 +1,5 @@
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 1m
 tests:
   - name: 'High RTT does not count as slow writes, even when every write takes more than 500ms'

@@ -1,6 +1,6 @@
 # Boundary and isolation tests that span 40 minutes or more. See probe-alert-thresholds.test.yml.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 1m
 tests:
   - name: 'EtcdWriteErrorBudgetBurn: critical above 1.44% over both 1h and 5m, with at least three failures'
@@ -318,10 +318,13 @@ tests:
       - { series: 'etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="later:2379",job="any",instance="x:10379",side="client"}', values: '_x120 4327200x90' }
       - { series: 'etcd_probe_tls_peer_certificate_not_before_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="later:2379",job="any",instance="x:10379",side="client"}', values: '_x120 -856800x90' }
       - { series: 'etcd_probe_tls_peer_chain_not_after_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="later:2379",job="any",instance="x:10379",side="client"}', values: '_x120 115200x90' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="near",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '_x120 1x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{etcd_cluster="near",job="any",instance="x:10379"}', values: '_x120 93514x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{etcd_cluster="near",job="any",instance="x:10379"}', values: '_x120 -770486x90' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="far",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '_x120 1x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{etcd_cluster="far",job="any",instance="x:10379"}', values: '_x120 115200x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{etcd_cluster="far",job="any",instance="x:10379"}', values: '_x120 -1234800x90' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="young",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '_x120 1x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{etcd_cluster="young",job="any",instance="x:10379"}', values: '_x120 93514x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{etcd_cluster="young",job="any",instance="x:10379"}', values: '_x120 -625766x90' }
     promql_expr_test:
@@ -359,10 +362,13 @@ tests:
       - { series: 'etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="later:2379",job="any",instance="x:10379",side="client"}', values: '_x120 129607200x90' }
       - { series: 'etcd_probe_tls_peer_certificate_not_before_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="later:2379",job="any",instance="x:10379",side="client"}', values: '_x120 -25912800x90' }
       - { series: 'etcd_probe_tls_peer_chain_not_after_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="later:2379",job="any",instance="x:10379",side="client"}', values: '_x120 3247200x90' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="near",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '_x120 1x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{etcd_cluster="near",job="any",instance="x:10379"}', values: '_x120 2596608x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{etcd_cluster="near",job="any",instance="x:10379"}', values: '_x120 -5187176x90' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="far",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '_x120 1x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{etcd_cluster="far",job="any",instance="x:10379"}', values: '_x120 3247200x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{etcd_cluster="far",job="any",instance="x:10379"}', values: '_x120 -8914962x90' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="young",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '_x120 1x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{etcd_cluster="young",job="any",instance="x:10379"}', values: '_x120 2596608x90' }
       - { series: 'etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{etcd_cluster="young",job="any",instance="x:10379"}', values: '_x120 -3883392x90' }
     promql_expr_test:

@@ -1,6 +1,6 @@
 # Alerts must identify the right member, regardless of which exporters probe it and where they run.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
 evaluation_interval: 15s
 tests:
   - name: 'Three sidecars that each probe 127.0.0.1 stay separate, and the alert names the stalled member''s node'
@@ -51,7 +51,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
-              description: "m2 on node 10.0.0.2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Run etcd-probe-exporter check."
+              description: "m2 on node 10.0.0.2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
@@ -62,7 +62,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
               summary: "etcd member disk is stalled."
-              description: "m2 on node 10.0.0.2 (prod): a WAL write is blocked, and writes time out. Do now: Run etcd-probe-exporter check."
+              description: "m2 on node 10.0.0.2 (prod): a WAL write is blocked, and writes time out. Do now: Check the disk and the kernel log on its node, and run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
@@ -102,7 +102,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: worker-1 }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "127.0.0.1:2379 on node worker-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "127.0.0.1:2379 on node worker-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
@@ -110,7 +110,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '[::1]:2379', node: 'fd00::2' }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "[::1]:2379 on node fd00::2 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "[::1]:2379 on node fd00::2 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
@@ -118,7 +118,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'localhost:2379', node: c }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "localhost:2379 on node c (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "localhost:2379 on node c (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
@@ -141,7 +141,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '[2001:db8::1]:2379', node: '2001:db8::1' }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "[2001:db8::1]:2379 on node 2001:db8::1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "[2001:db8::1]:2379 on node 2001:db8::1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
@@ -149,7 +149,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: node-1, node: node-1 }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
-              description: "node-1 on node node-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "node-1 on node node-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"

@@ -1,7 +1,7 @@
 # The default rules with a 1m scrape interval, which is the default in Prometheus and Alloy. A single sample then outlasts the shortest
 # "for" durations.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'One scrape during a brief leader change does not page'

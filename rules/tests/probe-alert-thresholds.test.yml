@@ -1,7 +1,7 @@
 # Boundary tests for every threshold and duration, and isolation tests for exporters, clusters and endpoints that differ in only one label.
 # They detect the mutations made by eng/mutate-rules.sh. In promtool notation, 1x400 is 401 samples of 1.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'EtcdWatchStalled: matched by exporter, cluster and endpoint'
@@ -49,7 +49,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "Lease renewals through an etcd endpoint are failing."
-              description: "a:2379 on node a (prod): lease renewals have failed for 2 minutes, although writes succeed. Do now: Run etcd-probe-exporter check."
+              description: "a:2379 on node a (prod): lease renewals have failed for 2 minutes, although writes succeed. Do now: Check the leader, which renews all leases, and run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"

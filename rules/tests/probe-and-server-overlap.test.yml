@@ -1,6 +1,6 @@
 # Boundary and isolation tests that involve several rule files. See probe-alert-thresholds.test.yml.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
-group_eval_order: [etcd-probe-exporter, etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
+group_eval_order: [etcd-probe-exporter, etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
 evaluation_interval: 1m
 tests:
   - name: 'EtcdDiskStalled: does not fire when the exporter reports that the member receives no entries'

@@ -1,7 +1,7 @@
 # Routine events that must not trigger alerts. The paging scorecard covers restarts of members and exporters.
 # In promtool notation, 1x7 is eight samples of 1, one per interval.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
-group_eval_order: [etcd-probe-exporter, etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
+group_eval_order: [etcd-probe-exporter, etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep, etcd-server]
 evaluation_interval: 15s
 tests:
   - name: 'A four-minute scrape gap triggers no alert'

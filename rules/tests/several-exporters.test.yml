@@ -1,7 +1,7 @@
 # When one exporter may vouch for another. Each check lists the alerts that have fired so far. An alert that another exporter must not delay
 # is checked just before and at the time when it fires for exporter a alone.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
   - name: 'A single exporter pages after 30s, because it cannot tell an outage from being cut off'

@@ -1,6 +1,6 @@
 # Alerts whose range is longer than their "for" duration fire for a problem that continues, and not for one that has ended.
 rule_files: [../etcd-probe.rules.yml]
-group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-error-budget, etcd-probe-upkeep]
+group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 30s
 tests:
   - name: 'EtcdFrequentLeaderChanges counts term increases, and allows one for each voting member'

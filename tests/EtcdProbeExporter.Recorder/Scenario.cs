@@ -15,6 +15,9 @@ internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun
     /// <summary>Whether an additional exporter reaches the members through <see cref="ScenarioRun.Relays"/>.</summary>
     public bool HasRelayedExporter { get; init; }
 
+    /// <summary>Whether the cluster requires a user, and the exporters have one.</summary>
+    public bool HasAuthentication { get; init; }
+
     /// <summary>Flags for the exporters that otherwise run with the defaults.</summary>
     public IReadOnlyList<string> ExporterArguments { get; init; } = [];
 

@@ -10,7 +10,10 @@ namespace EtcdProbeExporter.Recorder;
 /// <summary>Runs one scenario in real time, with a real cluster and several exporters, and records every scrape.</summary>
 internal sealed class ScenarioRun : IAsyncDisposable
 {
-    /// <summary>The exporters of every scenario, with the flags that differ from the defaults. A replay selects some of them.</summary>
+    /// <summary>
+    /// The exporters of every scenario, with the flags that differ from the defaults. There is also one that probes only each member, and
+    /// one that cannot read the members' metrics. A replay selects some of them.
+    /// </summary>
     private static readonly (string Name, string[] Flags)[] Exporters =
     [
         ("first", []),
@@ -22,6 +25,7 @@ internal sealed class ScenarioRun : IAsyncDisposable
 
     private readonly ConcurrentStack<IAsyncDisposable> _resources = new();
     private readonly List<(string Name, ExporterProcess Process)> _exporters = [];
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-recorder-");
     private IReadOnlyList<(string Name, string Endpoint)> _members = [];
 
     public EtcdCluster Etcd { get => field ?? throw new InvalidOperationException("the scenario uses Partitionable"); private set; }
@@ -74,6 +78,8 @@ internal sealed class ScenarioRun : IAsyncDisposable
         {
             await resource.DisposeAsync();
         }
+
+        _directory.Delete(recursive: true);
     }
 
     private static async Task WriteUntilAsync(string endpoint, Task end)
@@ -99,6 +105,11 @@ internal sealed class ScenarioRun : IAsyncDisposable
         {
             Etcd = Own(await EtcdCluster.StartAsync(scenario.Members, scenario.EtcdArguments));
             _members = [.. Etcd.Members.Select(member => (member.Name, member.Endpoint))];
+            foreach (var command in scenario.HasAuthentication ? ProbeUser.SetupCommands : [])
+            {
+                await Etcd.EtcdctlAsync(command);
+            }
+
             return;
         }
 
@@ -115,6 +126,8 @@ internal sealed class ScenarioRun : IAsyncDisposable
     private async Task StartExportersAsync(Scenario scenario)
     {
         var starts = Exporters.Select(e => StartAsync(e.Name, _members.Select(member => member.Endpoint), e.Flags)).ToList();
+        starts.AddRange(_members.Select(member => StartAsync($"sidecar-{member.Name}", [member.Endpoint], [])));
+        starts.Add(StartAsync("no-metrics", _members.Select(member => member.Endpoint), [], WriteConfigWithoutMetrics()));
         if (scenario.HasRelayedExporter)
         {
             Relays = [.. Etcd.Members.Select(member => Own(new TcpRelay(RelayMode.Forward, member.ClientPort)))];
@@ -123,12 +136,23 @@ internal sealed class ScenarioRun : IAsyncDisposable
 
         _exporters.AddRange(await Task.WhenAll(starts));
 
-        async Task<(string, ExporterProcess)> StartAsync(string name, IEnumerable<string> endpoints, IReadOnlyList<string> flags)
+        async Task<(string, ExporterProcess)> StartAsync(
+            string name, IEnumerable<string> endpoints, IReadOnlyList<string> flags, string? configFile = null)
         {
-            string[] user = scenario.IsStatusDenied ? ["--user", ProbeUser.Credentials] : [];
+            string[] user = scenario.IsStatusDenied || scenario.HasAuthentication ? ["--user", ProbeUser.Credentials] : [];
+            string[] config = configFile is null ? [] : ["--config.file", configFile];
             flags = flags.Count > 0 ? flags : scenario.ExporterArguments;
-            return (name, Own(await ExporterProcess.StartAsync(["--endpoints", string.Join(',', endpoints), .. user, .. flags])));
+            return (name, Own(await ExporterProcess.StartAsync(["--endpoints", string.Join(',', endpoints), .. user, .. config, .. flags])));
         }
+    }
+
+    /// <summary>Writes a configuration whose metrics URL does not exist, as on k3s with its default settings.</summary>
+    private string WriteConfigWithoutMetrics()
+    {
+        var file = Path.Combine(_directory.FullName, "no-metrics.yml");
+        var endpoints = _members.Select(member => $"{{ url: '{member.Endpoint}', metrics_url: 'http://{member.Endpoint}/missing' }}");
+        File.WriteAllText(file, $"clusters: [{{ name: default, endpoints: [{string.Join(", ", endpoints)}] }}]");
+        return file;
     }
 
     /// <summary>Returns the targets with the labels of the scrape configuration in the README.</summary>

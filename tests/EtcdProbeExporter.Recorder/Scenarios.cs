@@ -38,9 +38,22 @@ internal static class Scenarios
         new("hung-disk-during-defragmentation", Minutes(4), HangDiskDuringDefragmentationAsync),
         new("long-leader-defragmentation", Minutes(6), async run =>
             await DefragmentAsync(run, await run.Etcd.WaitForLeaderAsync(), Minutes(4))),
+        new("backend-blocked-repeatedly", Minutes(5), async run =>
+        {
+            var follower = await run.Etcd.GetFollowerAsync();
+            for (var i = 0; i < 3; i++)
+            {
+                await HangAsync(follower.DelayBackendFsyncAsync(Hang), Seconds(80));
+                await Task.Delay(Seconds(10));
+            }
+        }),
+        new("revision-bumped-then-stopped", Minutes(3), BumpRevisionAndStopAsync),
+        new("role-revoked", Minutes(7), run => run.Etcd.EtcdctlAsync(ProbeUser.RevokeCommand)) { HasAuthentication = true, HasClients = false },
 
         new("calm", Minutes(6), _ => Task.CompletedTask),
         new("disk-hiccup", Minutes(6), async run => await SlowDownBrieflyAsync(await run.Etcd.GetFollowerAsync())) { HasClients = false },
+        new("short-disk-hang", Minutes(4), async run =>
+            await HangAsync((await run.Etcd.GetFollowerAsync()).DelayFdatasyncAsync(Hang), Seconds(19))),
 
         // A backend commit makes two fdatasync calls.
         new("commits-below-threshold", Minutes(6), run => Task.WhenAll(
@@ -80,6 +93,26 @@ internal static class Scenarios
     {
         await using var delay = await member.DelayFdatasyncAsync(Seconds(0.6));
         await Task.Delay(Seconds(10));
+    }
+
+    private static async Task HangAsync(Task<IAsyncDisposable> fault, TimeSpan duration)
+    {
+        await using var hang = await fault;
+        await Task.Delay(duration);
+    }
+
+    /// <summary>Simulates a restore in which only one member got the revision bump. That member then stops.</summary>
+    private static async Task BumpRevisionAndStopAsync(ScenarioRun run)
+    {
+        var (etcd, bumped) = (run.Etcd, run.Etcd.Members[^1]);
+        await ClusterRestore.RestoreDataAsync(etcd, await ClusterRestore.SaveSnapshotAsync(etcd), member => member == bumped ? 1_000_000_000 : 0);
+        foreach (var member in etcd.Members)
+        {
+            member.Start();
+        }
+
+        await Task.Delay(Seconds(40));
+        await bumped.KillAsync();
     }
 
     /// <summary>Simulates a member that lost its data directory and was bootstrapped again on its own.</summary>

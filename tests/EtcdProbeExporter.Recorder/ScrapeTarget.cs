@@ -12,9 +12,16 @@ internal sealed partial class ScrapeTarget(string name, string address, int posi
 {
     private static readonly TimeSpan ScrapeTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Only the metrics that the rules use are recorded, to keep the files small.</summary>
+    /// <summary>
+    /// Only the metrics that the rules use are recorded, to keep the files small. That includes the released rules, so that they can be
+    /// compared with today's on the same data.
+    /// </summary>
     private static readonly HashSet<string> RuleMetrics =
-        [.. RuleFiles.ReadAll().SelectMany(rule => Regex.Matches(rule.Expression, @"\w+").Select(word => word.Value))];
+    [
+        .. ReleasedRules.Revisions.SelectMany(ReleasedRules.Read).Select(file => file.Content)
+            .Concat(Directory.GetFiles(RuleFiles.RulesDirectory, "*.rules.yml").Select(File.ReadAllText))
+            .SelectMany(rules => Regex.Matches(rules, @"\w+").Select(word => word.Value)),
+    ];
 
     private readonly TimeSpan _offset = Recording.OffsetStep * (position % (int)(Recording.ScrapeInterval / Recording.OffsetStep));
 

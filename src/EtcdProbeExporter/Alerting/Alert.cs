@@ -19,9 +19,6 @@ internal sealed class Alert : Rule
 
     public required Severity Severity { get; init; }
 
-    /// <summary>The <c>node</c> label of a rule that uses the series of a scrape target, or null if the rule does not set it.</summary>
-    public required RuleText? NodeLabel { get; init; }
-
     /// <summary>The summary annotation. It is the same for all clusters, so that a paging system can group by it.</summary>
     public required string Summary { get; init; }
 

@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Alerting;
 
 /// <summary>Parses a rule template. An invalid template causes an exception.</summary>
-internal sealed class RuleFileParser(string fileName, string template)
+internal sealed partial class RuleFileParser(string fileName, string template)
 {
     private readonly YamlNode _root = Load(template);
 
@@ -49,18 +50,18 @@ internal sealed class RuleFileParser(string fileName, string template)
     private Alert ParseAlert(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
         var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for", "first_steps");
-        var labels = ReadMapping(rule["labels"], ["severity"], "node");
+        var labels = ReadMapping(rule["labels"], ["severity"]);
         var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
         var (name, role, forDuration) = (rule["alert"].ToString(), Find(rule, "role") ?? "", Find(rule, "for"));
         var (description, dashboardPath) = (annotations["description"].ToString(), annotations["dashboard_url"].ToString());
-        var nodeLabel = Find(labels, "node");
         var steps = firstSteps.GetValueOrDefault(name) ?? throw CreateError(rule, "missing key first_steps");
         var parser =
             new RuleTextParser(name, forDuration is null ? null : Alert.GetSettingKey(name, role, "for"), steps.GetTextForDescription());
         var descriptionText = parser.ParseAnnotation(description);
-        string[] diagnosisAnnotations = description.Contains("${diagnosed_step", StringComparison.Ordinal) ? ["diagnosis", "first_step"]
-            : descriptionText.Render(_ => "").Contains("$labels.etcd_cluster", StringComparison.Ordinal) ? ["diagnosis"]
-            : [];
+        var namesCluster = descriptionText.Render(_ => "").Contains("$labels.etcd_cluster", StringComparison.Ordinal);
+        (string Name, string Text)[] diagnosisAnnotations = DiagnosedStepRegex().Match(description) is { Success: true } step
+            ? [("diagnosis", "${diagnosis}"), ("first_step", step.Value + "}{{ end }}")]
+            : namesCluster ? [("diagnosis", "${diagnosis}")] : [];
         return new Alert
         {
             Name = name,
@@ -69,12 +70,11 @@ internal sealed class RuleFileParser(string fileName, string template)
             Expression = parser.ParseExpression(rule["expr"].ToString()),
             DefaultFor = forDuration,
             Severity = EnumLabels.Find<Severity>(labels["severity"].ToString()) ?? throw CreateError(labels, "invalid severity"),
-            NodeLabel = nodeLabel is null ? null : parser.ParseAnnotation(nodeLabel),
             Summary = annotations["summary"].ToString(),
             Description = descriptionText,
-            DiagnosisAnnotations = [.. diagnosisAnnotations.Select(key => (key, parser.ParseAnnotation($"${{{key}}}")))],
+            DiagnosisAnnotations = [.. diagnosisAnnotations.Select(item => (item.Name, parser.ParseAnnotation(item.Text)))],
             DescribesDefaultStep = description.Contains("${do_now}", StringComparison.Ordinal)
-                || description.Contains("${diagnosed_step_or_default}", StringComparison.Ordinal),
+                || description.Contains("_step_or_default}", StringComparison.Ordinal),
             DashboardPath = dashboardPath,
             DefaultRunbookUrl =
                 parser.ParseAnnotation(diagnosisAnnotations is [] ? "${runbook_url_without_cluster}" : "${default_runbook_url}"),
@@ -105,6 +105,10 @@ internal sealed class RuleFileParser(string fileName, string template)
         yaml.Load(new StringReader(text));
         return yaml.Documents[0].RootNode;
     }
+
+    /// <summary>Matches the start of a placeholder such as <c>${member_step_or_default}</c>, up to the alert's own step.</summary>
+    [GeneratedRegex(@"\$\{\w+_step_or")]
+    private static partial Regex DiagnosedStepRegex();
 
     private static string? Find(YamlNode mapping, string key) =>
         ((YamlMappingNode)mapping).Children.TryGetValue(key, out var value) ? value.ToString() : null;

@@ -66,7 +66,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
         var body = (await JsonNode.ParseAsync(context.Request.Body))!;
         if (body["attachments"]?[0] is { } attachment)
         {
-            _latest[Slack] = new($"{attachment["title"]}", $"{attachment["text"]}");
+            _latest[Slack] = new($"{attachment["title"]}", $"{attachment["text"]}", $"{attachment["title_link"]}");
         }
         else
         {
@@ -119,4 +119,4 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
     private static partial Regex QuotedPrintableRegex();
 }
 
-internal sealed record Notification(string Title, string Text);
+internal sealed record Notification(string Title, string Text, string TitleLink = "");

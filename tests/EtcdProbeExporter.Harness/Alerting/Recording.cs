@@ -47,4 +47,8 @@ internal sealed record RecordedSeries(string Target, TimeSpan Offset, string Nam
 {
     /// <summary>The target name of etcd's own metrics.</summary>
     public const string MemberTarget = "member";
+
+    public string Metric => Name[..Name.IndexOf('{', StringComparison.Ordinal)];
+
+    public bool IsMember => Target == MemberTarget;
 }

@@ -38,13 +38,18 @@ internal static class ClusterRestore
     }
 
     /// <summary>Stops all members and restores their data directories. See <see cref="RestoreAsync"/> for the parameters.</summary>
-    public static async Task RestoreDataAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0)
+    public static Task RestoreDataAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0) =>
+        RestoreDataAsync(etcd, snapshot, _ => revisionBump);
+
+    /// <summary>The same with a revision bump for each member. Different bumps leave the members with different revisions.</summary>
+    public static async Task RestoreDataAsync(EtcdCluster etcd, string snapshot, Func<EtcdMember, long> getRevisionBump)
     {
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         foreach (var member in etcd.Members)
         {
             Directory.Delete(Path.Combine(etcd.DataDirectory, member.Name), recursive: true);
             var peers = string.Join(',', etcd.Members.Select(m => $"{m.Name}=http://127.0.0.1:{m.PeerPort}"));
+            var revisionBump = getRevisionBump(member);
             string[] bumpArguments = revisionBump == 0
                 ? [] : ["--bump-revision", revisionBump.ToString(CultureInfo.InvariantCulture), "--mark-compacted"];
             await RunningProcess.RunAsync(

@@ -12,4 +12,7 @@ internal static class ProbeUser
         ["role", "add", "probe"], ["role", "grant-permission", "probe", "--prefix=true", "readwrite", "/etcd-probe/"],
         ["user", "add", Credentials], ["user", "grant-role", "prober", "probe"], ["auth", "enable"],
     ];
+
+    /// <summary>The etcdctl command that takes the role away again.</summary>
+    public static readonly string[] RevokeCommand = ["--user", "root:root", "user", "revoke-role", "prober", "probe"];
 }

@@ -22,7 +22,7 @@ public sealed class NotificationTemplateTests
     }
 
     [EtcdFact("prometheus-alertmanager")]
-    public async Task Newest_alert_with_a_diagnosed_step_provides_the_title_and_the_only_step()
+    public async Task Current_diagnosis_provides_the_title_and_the_step_and_an_unexplained_alert_adds_its_own()
     {
         var notifications = await NotifyAsync(
             CreateAlert("A", "First. Do now: Old step.", "Old diagnosis.", "Old step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
@@ -31,8 +31,45 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllBeEquivalentTo(new Notification(
             "etcd prod: New diagnosis.",
-            "Do now: New step.\n\n- A: First.\n- B: Second.\n- C: Third.\n\nStatus page: http://x:10379/\nRunbook: http://x:10379/runbooks/B"));
+            "Do now: New step.\n\n- A: First.\n- B: Second.\n- C: Third. Also do: Renew the certificate.\n\n"
+                + "Status page: http://x:10379/\nRunbook: http://x:10379/runbooks/B"),
+            options => options.Excluding(notification => notification.TitleLink));
     }
+
+    /// <summary>An alert keeps its last annotations during keep_firing_for.</summary>
+    [EtcdFact("prometheus-alertmanager")]
+    public async Task New_page_after_a_recovery_does_not_repeat_the_old_diagnosis()
+    {
+        var notifications = await NotifyAsync(
+            CreateAlert("A", "First. Do now: Old step.", "Old diagnosis.", "Old step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
+            CreateAlert("B", "Second. Do now: Own step.", diagnosis: "", step: ""));
+
+        notifications.Values.Should().AllSatisfy(notification =>
+        {
+            notification.Title.Should().Be("etcd prod: Summary of B.");
+            notification.Text.Should().StartWith("Do now: Own step.").And.NotContain("Old step.");
+        });
+    }
+
+    [EtcdFact("prometheus-alertmanager")]
+    public async Task Evidence_about_data_leads_even_if_a_newer_alert_has_a_diagnosis()
+    {
+        var violation = CreateAlert("EtcdConsistencyViolation", "Lost write. Do now: Back up.", diagnosis: "", step: "");
+        var notifications = await NotifyAsync(
+            violation with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
+            CreateAlert("EtcdQuorumLost", "No quorum. Do now: Start m2.", "m2 is down.", "Start m2."));
+
+        notifications.Values.Should().AllSatisfy(notification =>
+        {
+            notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation.");
+            notification.Text.Should().StartWith("Do now: Back up.").And.NotContain("Start m2.");
+        });
+    }
+
+    [EtcdFact("prometheus-alertmanager")]
+    public async Task Slack_title_links_to_the_status_page() =>
+        (await NotifyAsync(CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink.Should()
+            .Be("http://x:10379/");
 
     [EtcdFact("prometheus-alertmanager")]
     public async Task Alert_that_the_diagnosis_does_not_explain_keeps_its_own_title_and_step()

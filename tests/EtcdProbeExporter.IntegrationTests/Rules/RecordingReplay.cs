@@ -6,30 +6,32 @@ using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
-/// <summary>Evaluates the shipped rules over recorded series with promtool.</summary>
+/// <summary>Evaluates rule files over recorded series with promtool.</summary>
 internal static partial class RecordingReplay
 {
-    private const string FirstFiringQuery =
-        "min by (alertname, severity) (min_over_time(timestamp(ALERTS{alertstate=\"firing\"})[1h:15s]))";
-
-    /// <summary>Returns each alert that fired, with the time from the fault to its first firing evaluation.</summary>
-    public static async Task<IReadOnlyList<FiredAlert>> RunAsync(IEnumerable<RecordedSeries> series, TimeSpan duration)
+    /// <summary>Returns each alert that fired. Alerts that differ only in their endpoint or member count as one.</summary>
+    /// <param name="ruleDirectories">The directories of the rule sets that Prometheus loads.</param>
+    public static async Task<IReadOnlyList<FiredAlert>> RunAsync(
+        IEnumerable<RecordedSeries> series, TimeSpan duration, params IEnumerable<string> ruleDirectories)
     {
         var directory = Directory.CreateTempSubdirectory("recording-replay-");
         try
         {
             var file = Path.Combine(directory.FullName, "replay.test.yml");
-            await File.WriteAllTextAsync(file, FormatTest(series, duration));
+            List<string> ruleFiles = [.. ruleDirectories.SelectMany(d => Directory.GetFiles(d, "*.rules.yml").Order(StringComparer.Ordinal))];
+            await File.WriteAllTextAsync(file, FormatTest(series, duration, ruleFiles));
 
-            // promtool prints a query's result only if it is unexpected. The test expects none, and the watchdog always fires.
+            // promtool prints alerts only if they are unexpected. The test expects none, and the watchdog always fires.
             await using var promtool = RunningProcess.Start("env", ["GOGC=400", Promtool.Newest, "test", "rules", file]);
             await promtool.WaitForExitAsync(TimeSpan.FromMinutes(30));
             var output = promtool.Output + promtool.Errors;
-            List<FiredAlert> alerts = [.. ResultRegex().Matches(output).Select(result => new FiredAlert(
-                result.Groups["name"].Value,
-                result.Groups["severity"].Value == "critical",
-                TimeSpan.FromSeconds(double.Parse(result.Groups["time"].ValueSpan, CultureInfo.InvariantCulture)) - Recording.FaultAt))];
-            return alerts.RemoveAll(alert => alert.Name == "EtcdProbeWatchdog") == 1
+            var alerts = ParseAlerts(output);
+            if (Regex.Match(output, "(?m)^ *rule: .*") is { Success: true } error)
+            {
+                throw new InvalidOperationException($"a rule failed: {error}");
+            }
+
+            return alerts.RemoveAll(alert => alert.Name == "EtcdProbeWatchdog") > 0
                 ? alerts : throw new InvalidOperationException($"promtool did not evaluate the rules: {output}");
         }
         finally
@@ -38,31 +40,78 @@ internal static partial class RecordingReplay
         }
     }
 
-    private static string FormatTest(IEnumerable<RecordedSeries> series, TimeSpan duration)
+    private static List<FiredAlert> ParseAlerts(string output) =>
+    [
+        .. from evaluation in EvaluationRegex().Matches(output)
+           from alert in AlertRegex().Matches(evaluation.Groups["alerts"].Value)
+           let labels = ParseLabels(alert.Groups["labels"].Value)
+           let step = ParseLabels(alert.Groups["annotations"].Value)["description"].Split(" Do now: ")[^1]
+           group (After: ParseTime(evaluation) - Recording.FaultAt, Step: step)
+               by (Name: labels["alertname"], Pages: labels["severity"] == "critical", Team: labels.GetValueOrDefault("team")) into firing
+           select new FiredAlert(firing.Key.Name, firing.Key.Pages, firing.Min(seen => seen.After))
+           {
+               Team = firing.Key.Team,
+               Steps = [.. firing.OrderBy(seen => seen.After).Select(seen => seen.Step).Distinct()],
+           },
+    ];
+
+    private static Dictionary<string, string> ParseLabels(string text) =>
+        LabelRegex().Matches(text).ToDictionary(label => label.Groups["name"].Value, label => label.Groups["value"].Value);
+
+    private static TimeSpan ParseTime(Match evaluation) => TimeSpan.FromSeconds(
+        (60 * int.Parse("0" + evaluation.Groups["minutes"], CultureInfo.InvariantCulture))
+            + int.Parse("0" + evaluation.Groups["seconds"], CultureInfo.InvariantCulture));
+
+    private static string FormatTest(IEnumerable<RecordedSeries> series, TimeSpan duration, List<string> ruleFiles)
     {
+        var rules = string.Concat(ruleFiles.Select(File.ReadAllText));
+        var words = Regex.Matches(rules, @"\w+").Select(word => word.Value).ToHashSet();
         var inputs = new StringBuilder();
-        foreach (var (_, offset, name, values) in series)
+        foreach (var (_, offset, name, values) in series.Where(one => words.Contains(one.Metric)))
         {
             var samples = FormatGap(offset) + string.Join(" " + FormatGap(Recording.ScrapeInterval - Recording.OffsetStep), values);
             inputs.Append($"      - {{ series: {PromtoolTestCase.Quote(name)}, values: '{samples}' }}\n");
         }
 
+        var checks =
+            from step in Enumerable.Range(0, (int)(duration / Recording.ScrapeInterval) + 1)
+            from alert in FindValues(rules, "alert")
+            select $"      - {{ eval_time: {(int)(step * Recording.ScrapeInterval).TotalSeconds}s, alertname: {alert} }}\n";
         return $$"""
-            rule_files: [{{PromtoolTestCase.Quote(Path.Combine(RuleFiles.RulesDirectory, "*.rules.yml"))}}]
+            rule_files: [{{string.Join(", ", ruleFiles.Select(PromtoolTestCase.Quote))}}]
             evaluation_interval: 15s
-            group_eval_order: [{{string.Join(", ", RuleFiles.GroupNames)}}]
+            group_eval_order: [{{string.Join(", ", FindValues(rules, "name"))}}]
             tests:
               - interval: {{(int)Recording.OffsetStep.TotalSeconds}}s
-                promql_expr_test: [{ expr: '{{FirstFiringQuery}}', eval_time: {{(int)duration.TotalSeconds}}s, exp_samples: [] }]
+                alert_rule_test:
+            {{string.Concat(checks)}}
                 input_series:
             {{inputs}}
             """;
     }
 
+    private static IEnumerable<string> FindValues(string rules, string key) =>
+        Regex.Matches(rules, $@"(?m)^ *- {key}: (\S+)$").Select(match => match.Groups[1].Value).Distinct();
+
     private static string FormatGap(TimeSpan length) => string.Concat(Enumerable.Repeat("_ ", (int)(length / Recording.OffsetStep)));
 
-    [GeneratedRegex("""\{alertname="(?<name>\w+)", severity="(?<severity>\w+)"\} (?<time>[0-9.E+]+)""")]
-    private static partial Regex ResultRegex();
+    [GeneratedRegex(@"alertname: \w+, time: (?:(?<minutes>\d+)m)?(?:(?<seconds>\d+)s)?, \n(?<alerts>(?:(?! *alertname: ).*\n?)+)")]
+    private static partial Regex EvaluationRegex();
+
+    [GeneratedRegex(@"Labels:(?<labels>.*)\n *Annotations:(?<annotations>.*)")]
+    private static partial Regex AlertRegex();
+
+    [GeneratedRegex("""(?<name>\w+)="(?<value>(?:[^"\\]|\\.)*)["]""")]
+    private static partial Regex LabelRegex();
 }
 
-internal sealed record FiredAlert(string Name, bool Pages, TimeSpan After);
+/// <param name="After">The time from the fault to the first evaluation in which the alert fired.</param>
+internal sealed record FiredAlert(string Name, bool Pages, TimeSpan After)
+{
+    public string? Team { get; init; }
+
+    /// <summary>Each step that the alert gave, in the order in which they first appeared.</summary>
+    public IReadOnlyList<string> Steps { get; init; } = [];
+
+    public override string ToString() => $"{Name} {(Pages ? "paged" : "warned")} after {After.TotalSeconds}s {Team}".TrimEnd();
+}

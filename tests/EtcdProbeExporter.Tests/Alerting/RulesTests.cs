@@ -43,13 +43,28 @@ public sealed class RulesTests
         alert.Annotations["description"].Should().NotBeEmpty();
         alert.Annotations["runbook_url"].Should().Contain($"http://{{{{ .Labels.instance }}}}/runbooks/{alert.Alert}").And
             .EndWith($"{{{{ else }}}}etcd-probe-exporter runbook {alert.Alert}{{{{ end }}}}");
-        if (alert.File != "etcd-probe-exporter.rules.yml")
-        {
-            alert.Labels.Keys.Should().Contain(alert.File == "etcd-server.rules.yml" ? ["severity", "node"] : ["severity"]);
-        }
         alert.Annotations["dashboard_url"].Should()
             .MatchRegex(@"http://\{\{ \.Labels\.instance }}/\{\{ else }}/d/etcd-probe-(overview|cluster|disk)").And.EndWith("{{ end }}");
     });
+
+    /// <summary>Prometheus cannot restore such an alert after a restart (QueryForStateSeries in its rules/alerting.go).</summary>
+    [Fact]
+    public void No_label_is_a_template() =>
+        RuleFiles.Alerts.SelectMany(alert => alert.Labels.Values).Should().NotBeEmpty().And.NotContainMatch("*{{*");
+
+    /// <summary>Recorded series take no selector, so an alert that reads only those would fire in every rule set of a Prometheus.</summary>
+    [Fact]
+    public void Every_alert_except_the_watchdog_reads_a_series_through_a_selector() => AlertCatalog.All
+        .Where(alert => !alert.Expression.Parts.Any(part => part.Kind is RuleTextPartKind.Selector or RuleTextPartKind.LeadingMatchers))
+        .Select(alert => alert.Name).Should().Equal("EtcdProbeWatchdog");
+
+    /// <summary>These four always follow from another fault. The others can be unrelated to the problem that ranks first.</summary>
+    [Fact]
+    public void Only_pages_for_a_cluster_outage_take_the_diagnosed_step_without_an_explanation() => RuleFiles.Alerts
+        .Where(alert => alert.Labels["severity"] == "critical" && alert.Annotations.TryGetValue("first_step", out var step)
+            && !step.Contains("etcd_probe_cluster_diagnosis_explains", StringComparison.Ordinal))
+        .Select(alert => alert.Alert).Should()
+        .BeEquivalentTo("EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdNoLeader");
 
     [Fact]
     public void Descriptions_name_the_cluster() =>

@@ -40,10 +40,10 @@ inhibit_rules:
   - source_matchers: [alertname = EtcdStaleLeader, etcd_cluster != ""]
     target_matchers: [alertname = EtcdTermDivergence, etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
-  # A critical alert inhibits the warning for the same condition.
+  # A critical alert inhibits the warning for the same condition. If other labels tell your members apart, add them to the first rule.
   - source_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = critical, instance != ""]
     target_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = warning, instance != ""]
-    equal: [alertname, cluster, job, instance]
+    equal: [alertname, cluster, job, instance, namespace, pod, node, etcd_cluster, etcd_member]
   - source_matchers: [alertname = EtcdDiskSpaceLow, severity = critical, instance != ""]
     target_matchers: [alertname = EtcdDiskSpaceLow, severity = warning, instance != ""]
     equal: [cluster, job, instance, resource]
@@ -73,6 +73,7 @@ receivers:
       - api_url: https://hooks.slack.com/services/YOUR/WEBHOOK/URL
         send_resolved: true
         title: '{{ template "etcd.slack.title" . }}'
+        title_link: '{{ template "etcd.slack.title_link" . }}'
         fallback: '{{ template "etcd.slack.title" . }}'
         text: '{{ template "etcd.slack.text" . }}'
         mrkdwn_in: [pretext] # Not text, so that * and _ in a name are not formatting.

@@ -3,6 +3,50 @@
 groups:
   - name: etcd-probe-exporter
     rules:
+      # When each exporter last reported each of its clusters, and last reported anything (the series without etcd_cluster). The second operand
+      # keeps those times for as long as the exporter's scrapes fail. The third keeps them after its target has disappeared, while its job has a
+      # failing target that has never been scraped. That is likely its replacement, such as a new pod that cannot start.
+      - record: instance:etcd_probe_scrape:timestamp
+        expr: |-
+          max by (${exporter_labels, cluster_id}) (
+            timestamp(etcd_probe_target_success_timestamp_seconds{${probe_selector},etcd_endpoint=""})
+              or on (${exporter_labels}) timestamp(etcd_probe_endpoint_configured{${probe_selector}}) or timestamp(etcd_probe_exporter_build_info{${probe_selector}})
+          )
+            or last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up{${probe_selector}} == 0
+            or (last_over_time(instance:etcd_probe_scrape:timestamp[${range_5m}]) unless on (job, instance) up)
+              and on (job) (up{${probe_selector}} == 0 unless on (job, instance) last_over_time(instance:etcd_probe_scrape:timestamp[6h]))
+      # The clusters that each exporter had in its last successful scrape. A cluster that was removed from its configuration is not among them.
+      - record: instance:etcd_probe_cluster:assigned
+        expr: |-
+          group by (${exporter_labels, cluster_id}) (
+            instance:etcd_probe_scrape:timestamp{etcd_cluster!=""} >= on (job, instance) group_left () max by (job, instance) (instance:etcd_probe_scrape:timestamp)
+          )
+      # Those of the exporters that are still scraped.
+      - record: instance:etcd_probe_cluster:monitored
+        expr: |-
+          instance:etcd_probe_cluster:assigned and on (${exporter_labels}) etcd_probe_endpoint_configured{${probe_selector}} unless on (job, instance) up == 0
+      # Pages if the scrapes of every exporter of a cluster fail. No other alert can then fire for that cluster, which may have failed together with
+      # its exporters. A target that was removed has no failing scrapes, so it raises only the warning EtcdProbeExporterDown.
+      # Unrelated clusters can have the same name, so the cluster IDs must match too. The last two lines apply if either ID is unknown.
+      - alert: EtcdClusterNotMonitored
+        expr: |-
+          group by (${cluster_labels}) (
+            instance:etcd_probe_cluster:assigned and on (job) up{${probe_selector}} == 0
+              unless on (${cluster_labels, cluster_id}) instance:etcd_probe_cluster:monitored
+              unless on (${cluster_labels}) instance:etcd_probe_cluster:monitored{cluster_id=""}
+              unless (instance:etcd_probe_cluster:assigned{cluster_id=""} and on (${cluster_labels}) instance:etcd_probe_cluster:monitored)
+          )
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: etcd cluster is no longer monitored and may be down.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} is no longer monitored and may be down: the scrapes of all its exporters have failed for ${for}.
+            Do now: ${do_now}
+          dashboard_url: /d/etcd-probe-overview
+        first_steps:
+          otherwise: "Check etcd first, with etcd-probe-exporter check or etcdctl endpoint health from another host. Then bring the exporter back."
       # Exporters that probed a member in the last hour that none probes now, unless the cluster's voting members are all probed.
       - record: instance:etcd_probe_member:unprobed
         expr: |-
@@ -21,7 +65,7 @@ groups:
               or (
                 last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[1h])
                   unless on (job) (etcd_probe_exporter_build_info{${probe_selector}} unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}} offset 1h)
-                  or instance:etcd_probe_member:unprobed
+                  or last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[1h]) and on (job, instance) instance:etcd_probe_member:unprobed
               ) unless on (job, instance) etcd_probe_exporter_build_info{${probe_selector}}
           ) or absent(last_over_time(etcd_probe_exporter_build_info{${probe_selector}}[7d]))
         for: 5m
@@ -36,8 +80,8 @@ groups:
           dashboard_url: /d/etcd-probe-overview
         first_steps:
           otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
-      ## The range bridges restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are
-      ## expected.
+      # The range bridges restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are
+      # expected.
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count.
       - alert: EtcdProbeShardMissing
         expr: |-
@@ -60,7 +104,7 @@ groups:
           dashboard_url: /d/etcd-probe-overview
         first_steps:
           otherwise: "Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
-      ## The totals also differ during a rolling update that changes the number of shards.
+      # The totals also differ during a rolling update that changes the number of shards.
       - alert: EtcdProbeShardsDisagree
         expr: |-
           label_replace(
@@ -79,8 +123,8 @@ groups:
           dashboard_url: /d/etcd-probe-overview
         first_steps:
           otherwise: "Complete or roll back the rollout, so that all shards run with the same --total-shards."
-      ## An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
-      ## The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
+      # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
+      # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
       - alert: EtcdProbeStale
         expr: |-
           (
@@ -128,8 +172,8 @@ groups:
           dashboard_url: /d/etcd-probe-overview
         first_steps:
           otherwise: "Correct the configuration errors listed in the exporter's log output. By default, the exporter reloads the file within 30 seconds, without a restart."
-      ## One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
-      ## so the in-flight gauge is checked too.
+      # One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
+      # so the in-flight gauge is checked too.
       # The p90 is interpolated, so the recent p99 must reach the next bucket bound, or the mean must exceed the threshold. The 5m range is
       # shorter than the "for" duration, so the alert does not fire for a disk that has recovered.
       - alert: EtcdProbeDiskSlow
@@ -164,11 +208,12 @@ groups:
         labels:
           resource: inodes
       ## SegmentSizeBytes in etcd's server/storage/wal/wal.go.
-      ## etcd preallocates WAL segments of 64 MB, so a small volume fails before its free fraction is low. The threshold in bytes covers that.
+      # Pages if the file system is almost out of space or inodes. etcd exits when it cannot extend its WAL.
+      # etcd preallocates WAL segments of 64 MB, so a small volume fails before its free fraction is low. The threshold in bytes covers that.
       - alert: EtcdDiskSpaceLow
         role: page
         expr: |-
-          instance:etcd_probe_disk_free:ratio < ${EtcdDiskSpaceLow.page}
+          instance:etcd_probe_disk_free:ratio < ${EtcdDiskSpaceLow.page} and on (job, instance) etcd_probe_disk_free_bytes{${probe_selector}}
             or instance:etcd_probe_disk_free:ratio{resource="space"} and on (job, instance) etcd_probe_disk_free_bytes{${probe_selector}} < ${EtcdDiskSpaceLow.page_bytes}
         for: 1m
         labels:
@@ -184,7 +229,7 @@ groups:
       - alert: EtcdDiskSpaceLow
         role: ticket
         expr: |-
-          instance:etcd_probe_disk_free:ratio < ${EtcdDiskSpaceLow.ticket}
+          instance:etcd_probe_disk_free:ratio < ${EtcdDiskSpaceLow.ticket} and on (job, instance) etcd_probe_disk_free_bytes{${probe_selector}}
             or instance:etcd_probe_disk_free:ratio{resource="space"} and on (job, instance) etcd_probe_disk_free_bytes{${probe_selector}} < ${EtcdDiskSpaceLow.ticket_bytes}
         for: 10m
         labels:
@@ -195,8 +240,8 @@ groups:
             Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free.
             Do now: Free up space or expand the file system. Do not delete files in etcd's data directory.
           dashboard_url: /d/etcd-probe-overview
-      ## Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
-      ## A shard without clusters has no probe histograms.
+      # Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
+      # A shard without clusters has no probe histograms.
       - alert: EtcdProbeBucketsMissing
         expr: |-
           max by (job, instance, version, revision) (etcd_probe_exporter_build_info{${probe_selector}}) unless on (job, instance) etcd_probe_duration_seconds_bucket{${probe_selector},le="+Inf"}

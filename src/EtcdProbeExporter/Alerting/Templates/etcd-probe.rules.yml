@@ -1,30 +1,36 @@
 ## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The role of a rule prefixes its settings when several
 ## rules share an alert name. Comments above the file, a group or a rule are copied to the generated file, unless they start with two hashes.
 ## Every alert also gets keep_firing_for and runbook_url. It gets the diagnosis annotation if its description names the cluster, and the
-## first_step annotation if its description ends with the diagnosed step.
+## first_step annotation if its description ends with a diagnosed step.
 ## One rule of each alert name has its first_steps. A key lists the causes that a step applies to, and the last one, "otherwise", is the default.
 ## {endpoint}, {member}, {node} and {cluster} in a step are replaced with their values. The exporter does not know the platform. A step that
 ## changes members, flags, certificates, backups or the release must therefore refer to a runbook that covers OpenShift, where an operator owns them.
 ## Mimir allows 20 rules per group. Groups are evaluated concurrently, so a series from another group can be one evaluation old. An urgent alert
 ## may use such a series only from etcd-probe-identity, whose series rarely change.
-# Alerts based on the exporter's probes. Critical alerts page, and warnings open a ticket.
-# A failure counts if any exporter reports it, unless that exporter is isolated (see instance:etcd_probe_failure:ignored).
-# Several exporters produce one alert.
-# Repeated annotations are YAML aliases. Copy single rules from prometheusrule.yaml, which has none.
-# Requires Prometheus 2.42+ or vmalert 1.90+. Otherwise, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
+# Alerts based on the exporter's probes, which send a put and a get through each endpoint, and through the cluster with failover.
+#
+# Cluster alerts are aggregated by etcd_cluster, and endpoint alerts by etcd_cluster, etcd_endpoint, etcd_member and node. Two exporters that
+# probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
+#
+# Three clauses recur:
+#   unless ... instance:etcd_probe_failure:ignored   A failure counts if any exporter reports it, unless it is only that exporter's problem.
+#   * ... etcd_endpoint:etcd_probe_member:info       This only adds the etcd_member and node labels.
+#   and on (etcd_cluster) METRIC                     Without a comparison, this only limits recorded series to the clusters of probe_selector.
+#
+# Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
-  # Names and IDs for the other groups.
+  # Names and IDs for the other groups. This group has no alerts.
   - name: etcd-probe-identity
     rules:
-      ## The node label of the exporter on each host. That of a node that is down is remembered for six hours.
+      # The node label of the exporter on each host. That of a node that is down is remembered for six hours.
       - record: host:etcd_probe_exporter_node:info
         expr: |-
           topk by (${cluster_labels, host}) (1, max by (${cluster_labels, host, node}) (label_replace(
             2 * etcd_probe_endpoint_configured{${probe_selector},node!=""} or last_over_time(etcd_probe_cluster_incident_open{${probe_selector},node!=""}[6h]),
             "host", "$1", "instance", `${host}`
           )))
-      ## The member name and the host of each endpoint. For a loopback address or a Unix socket, that is the exporter's node, or else its host.
-      ## The brackets keep the end of an IPv6 address in the node label from being taken for a port.
+      # The member name and the host of each endpoint. For a loopback address or a Unix socket, that is the exporter's node, or else its host.
+      # The brackets keep the end of an IPv6 address in the node label from being taken for a port.
       - record: instance:etcd_probe_endpoint_host:info
         expr: |-
           topk by (${series_labels}) (1, group by (${series_labels, etcd_member, host}) (label_replace(
@@ -44,7 +50,7 @@ groups:
             instance:etcd_probe_endpoint_host:info * on (${cluster_labels, host}) group_left (node) host:etcd_probe_exporter_node:info
               or on (${series_labels}) label_replace(instance:etcd_probe_endpoint_host:info, "node", "$1", "host", "(.+)")
           )
-      ## One series per member ID. If several endpoints point to the same member, one of them is chosen.
+      # One series per member ID. If several endpoints point to the same member, one of them is chosen.
       - record: etcd_member:etcd_probe_member:info
         expr: |-
           topk by (${cluster_labels, alarm_member_id}) (1,
@@ -59,6 +65,7 @@ groups:
         expr: |-
           max by (${exporter_labels, operation, cluster_id}) (last_over_time(etcd_probe_target_success_timestamp_seconds{${probe_selector},etcd_endpoint="",cluster_id!=""}[6h]))
             and on (${exporter_labels}) etcd_probe_target_success_timestamp_seconds{${probe_selector},cluster_id=""}
+            unless on (${exporter_labels}) etcd_probe_cluster_success{${probe_selector},operation="get"} == 1
             unless on (${exporter_labels}) (
               last_over_time(etcd_probe_endpoint_configured{${probe_selector},source="configured"}[6h]) unless on (${series_labels}) etcd_probe_endpoint_configured{${probe_selector}}
             )
@@ -69,18 +76,26 @@ groups:
         expr: |-
           max by (${cluster_labels, cluster_id}) (etcd_probe_cluster_revision{${probe_selector}} offset 150s <= etcd_probe_cluster_revision{${probe_selector}})
             > min by (${cluster_labels, cluster_id}) (last_over_time(etcd_probe_cluster_revision{${probe_selector}}[1m30s]))
+  # The paging alerts for outages, after the exceptions and the diagnosis that they use.
   - name: etcd-probe-outage
     rules:
       # An exporter is isolated if an operation does not work for it, but works for another exporter, which last succeeded over 10s later than
-      # it did. The 10s keep a success from just before an outage from counting. Exporters are compared by cluster ID and member ID, because
-      # names prove nothing. A series with etcd_endpoint is about one member, and a series without is about the cluster.
+      # it did. The 10s keep a success from just before an outage from counting. EtcdProbeExporterIsolated then warns instead of a page.
+      # The value of etcd_probe_target_success_timestamp_seconds is the time of the last success. Its working label is "true" if the last probe
+      # succeeded within a second and none has been running for longer. For a member, all probes of the last minute must have.
+      # Without staleness markers, the series with the previous working label stays visible, so the topk line keeps only the newest.
+      # Exporters are compared by cluster ID and member ID, because names prove nothing. A series with etcd_endpoint is about one member, and a
+      # series without is about the cluster.
       - record: instance:etcd_probe_failure:ignored
         expr: |-
           group by (${series_labels, operation}) (
-            (etcd_probe_target_success_timestamp_seconds{${probe_selector},working="false",cluster_id!=""} or instance:etcd_probe_success_before_restart:timestamp) + 10
-              < on (${cluster_labels, cluster_id, member_id, operation}) group_left () max by (${cluster_labels, cluster_id, member_id, operation}) (
-                etcd_probe_target_success_timestamp_seconds{${probe_selector},working="true"} > time() - 120 - ${scrape_interval}
-              )
+            (
+              etcd_probe_target_success_timestamp_seconds{${probe_selector},working="false",cluster_id!=""}
+                and topk by (${series_labels, operation}) (1, timestamp(etcd_probe_target_success_timestamp_seconds{${probe_selector}}))
+                or instance:etcd_probe_success_before_restart:timestamp
+            ) + 10 < on (${cluster_labels, cluster_id, member_id, operation}) group_left () max by (${cluster_labels, cluster_id, member_id, operation}) (
+              etcd_probe_target_success_timestamp_seconds{${probe_selector},working="true"} > time() - 120 - ${scrape_interval}
+            )
               unless on (${cluster_labels, cluster_id}) last_over_time(cluster_id:etcd_probe_shared:info[7d])
           )
         labels:
@@ -94,25 +109,21 @@ groups:
           )
         labels:
           reason: single_scrape
-      # For annotations: the diagnosis and first step, from the exporter that ranks its own highest and is not isolated from a member. Exporters
-      # before 1.1 have only a first step.
+      # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
+      # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
+      # consistency violation, because its step could change a member.
       - record: etcd:diagnosis:info
         expr: |-
           topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, diagnosis, first_step}) (
             (
-              etcd_probe_cluster_diagnosis_rank{${probe_selector}}
-                or etcd_probe_cluster_cause_info{${probe_selector}} and on (${exporter_labels}) etcd_probe_cluster_incident_open{${probe_selector}} == 1 unless on (${exporter_labels}) etcd_probe_target_success_timestamp_seconds{${probe_selector}}
-            ) unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}
+              etcd_probe_cluster_diagnosis_rank{${probe_selector}} == 6
+                or etcd_probe_cluster_diagnosis_rank{${probe_selector}}
+                  unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}
+                  unless on (${cluster_labels}) increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0
+            ) and topk by (${exporter_labels}) (1, timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}))
+              unless timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}) ${before_last_scrapes}
           ))
-      ## The last operand serves alerts that have no etcd_cluster label.
-      # For links: that exporter, or else any.
-      - record: etcd:exporter:info
-        expr: |-
-          topk by (${cluster_labels}) (1, max by (${cluster_labels, instance}) (
-            etcd:diagnosis:info or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
-              or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
-          ))
-      # No endpoint has acknowledged a write for one probe interval plus timeout.
+      # Pages if no endpoint has acknowledged a write for one probe interval plus timeout.
       - alert: EtcdClusterWritesFailing
         expr: |-
           max by (${cluster_labels}) (
@@ -130,7 +141,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
-      # The latest linearizable read failed on all endpoints.
+      # Pages if the latest linearizable read failed on all endpoints.
       - alert: EtcdClusterReadsFailing
         expr: |-
           max by (${cluster_labels}) (
@@ -148,7 +159,8 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
-      # Fewer than a majority of the voting members can participate in quorum.
+      # Pages if fewer than a majority of the voting members can participate in quorum. An exporter that cannot reach a member underestimates
+      # the failure tolerance, so the highest negative value is reported.
       - alert: EtcdQuorumLost
         expr: |-
           max by (${cluster_labels}) (
@@ -166,12 +178,15 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Bring the unavailable members back, starting with the easiest. Do not delete any data directory. The cluster recovers as soon as a majority is running."
-      # No majority of the members agrees on a leader.
+      # Pages if no majority of the members agrees on a leader. The gauge disappears if the members respond but deny Status, so the last two lines
+      # drop it once a later scrape shows a successful linearizable read, which needs a leader.
       - alert: EtcdNoLeader
         expr: |-
           max by (${cluster_labels}) (
             etcd_probe_cluster_has_leader{${probe_selector}} == 0
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="get",reason="isolated"}
+              unless on (${exporter_labels}) (etcd_probe_cluster_success{${probe_selector},operation="get"} == 1
+                and timestamp(etcd_probe_cluster_success{${probe_selector},operation="get"}) > ignoring (operation) group_left () timestamp(etcd_probe_cluster_has_leader{${probe_selector}}))
           )
         for: 1m
         labels:
@@ -184,9 +199,8 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
-      # For how long writes through a reachable member have timed out, by kind. disk: its WAL is blocked. apply: it applies no entries.
-      # other: the location is unknown. recurring: stalls took over 40% of the last 5m, the latest within 90s. in_flight: a put has not timed
-      # out yet. defragmentation: it is defragmenting, or its backend has been blocked for under 90s. The other operands are for exporters before 1.1.
+      # For how long writes through a reachable member have been stalled, by kind. EtcdEndpointWriteStalled explains the kinds. The other operands
+      # are for exporters before 1.1.
       - record: instance:etcd_probe_endpoint_stall:seconds
         expr: |-
           (
@@ -194,11 +208,31 @@ groups:
               label_replace(etcd_probe_endpoint_stall_info{${probe_selector}}, "kind", "$1", "where", "(.+)"), "kind", "disk", "where", "log"
             ) or on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"} == 1
           ) ${join_member}
-      # Any kind of stall except a defragmentation. A put that has not timed out yet counts once it is old enough.
+      # The stalls that count, for exporters before 1.2. Their series disappear when a stall ends, so another series must confirm them.
+      - record: instance:etcd_probe_older_exporter_stall:seconds
+        expr: |-
+          (
+            instance:etcd_probe_endpoint_stall:seconds{kind!~"in_flight|defragmentation"} unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1
+              or instance:etcd_probe_endpoint_stall:seconds{kind="recurring"}
+              or instance:etcd_probe_endpoint_stall:seconds{kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} unless on (${series_labels}) etcd_probe_in_flight_seconds{${probe_selector},operation="put"} == 0
+          ) and on (${exporter_labels}) (etcd_probe_endpoint_configured{${probe_selector}} unless on (${series_labels}) etcd_probe_endpoint_write_stall_seconds{${probe_selector}})
+      # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
+      #   disk             Puts time out, and the member's WAL is blocked.
+      #   apply            Puts time out, and the member does not apply committed entries.
+      #   other            Puts time out for another or an unknown reason.
+      #   recurring        Puts succeed again, but stalls took over 40% of the last 5m, and the last one ended under 90s ago.
+      #   in_flight        A put is still waiting and has not timed out yet. It counts once it is older than the threshold, and only while some
+      #                    exporter can write to the cluster, because all puts wait during an election.
+      #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
+      #                    This kind does not page.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
-            (instance:etcd_probe_endpoint_stall:seconds{kind!~"in_flight|defragmentation"} or instance:etcd_probe_endpoint_stall:seconds{kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight})
+            (
+              etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind=~"disk|apply|other|recurring"} > 0
+                or etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
+                or instance:etcd_probe_older_exporter_stall:seconds ${in_selected_clusters}
+            ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
           )
         for: 1m
@@ -210,7 +244,7 @@ groups:
             ${endpoint} is reachable, but writes through it stall ({{ if printf
             "instance:etcd_probe_endpoint_stall:seconds{etcd_cluster=%q,etcd_endpoint=%q,node=%q,kind='apply'}" $labels.etcd_cluster
             $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
@@ -218,19 +252,24 @@ groups:
           disk_hangs: "Stop member {member} on node {node}: its WAL is blocked, likely by the disk. If a Kubernetes API server uses only this member, also take it out of its load balancer."
           applies_nothing, apply: "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not restart it: a large delete or compaction would start over."
           backend_hangs, backend, database, disk: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for a defragmentation, snapshot or large request."
-          nothing_applied, cluster: "Wait, and do not restart any member. All members are likely applying a large delete or compaction, which would start over after a restart."
+          nothing_applied, cluster: "Wait, and do not restart any member: all are likely applying a large delete or compaction, which would start over. If it lasts, check the leader's log output, CPU and disk."
           nothing_committed: "Cause not determined. Read the leader's log output: slow fdatasync points to the disks. If there is none, test the peer network (port 2380) with large packets to check the MTU."
           login_timeout: >-
             Cause not determined. Check the disk of node {node} (iostat -x, dmesg), because a stall also blocks logins.
             Then check the CPU of member {member}, and look for clients that log in for every request.
-          rejoins: "Wait 30 seconds. Member {member} is likely catching up with the leader."
+          rejoins: "Wait 30 seconds. Member {member} is likely catching up with the leader. If its writes still stall then, read its log output."
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
           otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
+      # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
+      # its WAL if nothing is committed.
       - alert: EtcdDiskStalled
         role: probes
         expr: |-
           max by (${alert_labels}) (
-            instance:etcd_probe_endpoint_stall:seconds{kind="disk"}
+            (
+              etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="disk"} > 0 and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
+                or instance:etcd_probe_older_exporter_stall:seconds{kind="disk"} ${in_selected_clusters}
+            ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="put"}
           )
         for: 20s
@@ -240,11 +279,11 @@ groups:
           summary: etcd member disk is stalled.
           description: >-
             ${endpoint}: a WAL write is blocked, and writes time out.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Check the disk and the kernel log on node {node}, and run etcd-probe-exporter check."
-      # Only linearizable reads time out. An endpoint has one state at a time.
+      # Pages if only linearizable reads through an endpoint time out. An endpoint has one state at a time.
       - alert: EtcdEndpointReadStalled
         expr: |-
           max by (${alert_labels}) (
@@ -258,35 +297,19 @@ groups:
           summary: Linearizable reads through an etcd endpoint are stalled.
           description: >-
             ${endpoint}: linearizable reads have timed out for ${for}.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
           otherwise: "Cause not determined. Read the log output of member {member} on node {node}. ReadIndex warnings point to the leader or the peer network, and no recent output to a blocked log reader."
-      # Requests succeed, but watch events keep missing the probe timeout.
-      - alert: EtcdWatchStalled
-        expr: |-
-          max by (${alert_labels}) (
-            (etcd_probe_endpoint_state{${probe_selector},state="watch_stalled"} == 1) ${join_member}
-              unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="watch"}
-          )
-        for: 2m
-        labels:
-          severity: critical
-        annotations:
-          summary: Watches through an etcd endpoint are not delivering events.
-          description: >-
-            ${endpoint} has delivered no watch events for ${for}, although writes succeed.
-            Do now: ${diagnosed_step_or_check}
-          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
-      # At least three keep-alives in a row failed, although writes succeed.
+      # Pages if at least three keep-alives in a row have failed, although writes succeed. The series disappears afterward, so a successful
+      # keep-alive ends the condition.
       - alert: EtcdLeaseFailing
         role: page
         expr: |-
           max by (${alert_labels}) (
             (etcd_probe_endpoint_lease_info{${probe_selector},trouble="not_renewed"} == 1) ${join_member}
+              unless on (${series_labels}) etcd_probe_success{${probe_selector},operation="lease"} == 1
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="lease"}
           )
         for: 2m
@@ -296,13 +319,14 @@ groups:
           summary: Lease renewals through an etcd endpoint are failing.
           description: >-
             ${endpoint}: lease renewals have failed for ${for}, although writes succeed.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
           ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd as the runbook describes if it is older than 3.4.31 or 3.5.13."
-          leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. Repair the leader first; the peer network needs no change."
+          leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. If its stall lasts, check its disk and its log output. The peer network needs no change."
           otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, stop the client that creates them. Otherwise, transfer leadership to another member."
+      # Pages at once when the exporter has conclusive evidence of a split brain. The description lists the kinds.
       - alert: EtcdSplitBrain
         role: page
         expr: |-
@@ -313,12 +337,12 @@ groups:
           summary: etcd cluster has a confirmed split brain.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, two leaders committing in one term, or a read that missed an acknowledged write.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          suspected: "Wait 1 minute, then run etcd-probe-exporter check again. An election in progress may resolve this. Do not restart or remove any member."
+          suspected: "Wait 1 minute, because an election in progress may resolve this. If it does not, run etcd-probe-exporter check again. Do not restart or remove any member."
           otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
-      # A lost write or a stale read, for example. The counters start at 0.
+      # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
       - alert: EtcdConsistencyViolation
         expr: |-
           sum by (${cluster_labels, kind}) (increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h])) > 0
@@ -328,7 +352,7 @@ groups:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
@@ -339,10 +363,12 @@ groups:
           max by (${cluster_labels, alarm, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector}})
             * on (${cluster_labels, alarm_member_id}) group_left (etcd_endpoint, etcd_member, node) etcd_member:etcd_probe_member:info
             or on (${cluster_labels, alarm, alarm_member_id}) max by (${cluster_labels, alarm, alarm_member_id}) (etcd_probe_member_alarm{${probe_selector}})
-      # A member lists the alarm, or rejects writes because of it.
+      # Pages at once if a member lists the alarm, or rejects writes because of it. The alarm's series disappears when it is disarmed, so some
+      # endpoint that is not healthy must confirm it.
       - alert: EtcdAlarmNoSpace
         expr: |-
           max without (alarm) (etcd_member:etcd_probe_member_alarm:info{alarm="NOSPACE"} == 1)
+            and on (${cluster_labels}) (etcd_probe_member_alarm{${probe_selector}} unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1)
             or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="no_space"} == 1)
         labels:
           severity: critical
@@ -351,18 +377,20 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ with or $labels.etcd_member $labels.alarm_member_id }} on member
             {{ . }}{{ end }} and rejects all writes.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
-          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
+          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list."
           space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
           no_space: "Free database space: most of the file is in use. Find what fills it, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. The runbook DatabaseSpace has the remaining steps."
           fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
           otherwise: "Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+      # The same for the CORRUPT alarm.
       - alert: EtcdAlarmCorrupt
         expr: |-
           max without (alarm) (etcd_member:etcd_probe_member_alarm:info{alarm="CORRUPT"} == 1)
+            and on (${cluster_labels}) (etcd_probe_member_alarm{${probe_selector}} unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1)
             or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="corrupt"} == 1)
         labels:
           severity: critical
@@ -371,17 +399,32 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ with or $labels.etcd_member $labels.alarm_member_id }} on member
             {{ . }}{{ end }} and rejects all writes.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           data_agree: "Disarm the alarm with etcdctl alarm disarm. The exporter compared the hashes of all members, and they match."
           alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
-          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed."
+          alarm_disarmed: "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list."
           corrupt: "Cause not determined. Compare the members at one revision with etcdctl endpoint hashkv --rev, and read their log output. Do not restart or defragment a member yet."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
   - name: etcd-probe-cluster
     rules:
+      # For annotations: the first step of exporters before 1.1, which have no diagnosis.
+      - record: etcd:diagnosis:info
+        expr: |-
+          topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, first_step}) (
+            etcd_probe_cluster_cause_info{${probe_selector}} and on (${exporter_labels}) etcd_probe_cluster_incident_open{${probe_selector}} == 1
+              unless on (${exporter_labels}) etcd_probe_target_success_timestamp_seconds{${probe_selector}}
+              unless on (${cluster_labels}) (etcd_probe_cluster_diagnosis_rank{${probe_selector}} or increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0)
+          ))
+      # For links: the exporter whose diagnosis is used, or else any. The last operand serves alerts that have no etcd_cluster label.
+      - record: etcd:exporter:info
+        expr: |-
+          topk by (${cluster_labels}) (1, max by (${cluster_labels, instance}) (
+            etcd:diagnosis:info or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
+              or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
+          ))
       # An isolated exporter underestimates the failure tolerance.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
@@ -436,8 +479,8 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Read the log output of the member that still claims leadership, and check its disk (iostat -x, dmesg) and CPU. It cannot commit writes."
-      ## The term is absent for a moment after an election.
-      # Every election increases the term. A rolling restart causes up to one per voting member. The 4m range drops a single burst.
+      # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
+      # The 4m range is shorter than the "for" duration, so a single burst does not fire. The term is absent for a moment after an election.
       - alert: EtcdFrequentLeaderChanges
         expr: |-
           max by (${cluster_labels}) (
@@ -511,9 +554,28 @@ groups:
           otherwise: "Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue."
   - name: etcd-probe-endpoint
     rules:
+      # Pages if requests through an endpoint succeed, but its watch events keep missing the probe timeout.
+      - alert: EtcdWatchStalled
+        expr: |-
+          max by (${alert_labels}) (
+            (etcd_probe_endpoint_state{${probe_selector},state="watch_stalled"} == 1) ${join_member}
+              unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="watch"}
+          )
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: Watches through an etcd endpoint are not delivering events.
+          description: >-
+            ${endpoint} has delivered no watch events for ${for}, although writes succeed.
+            Do now: ${member_step_or}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
       - alert: EtcdProbeExporterIsolated
         expr: |-
           count by (${exporter_labels}) (group by (${series_labels}) (instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}))
+            and on (${exporter_labels}) etcd_probe_endpoint_configured{${probe_selector}}
         for: 5m
         labels:
           severity: warning
@@ -576,10 +638,10 @@ groups:
             Cause not determined. Check the CPU usage and limit of member {member}, and look for clients that log in for every request.
             If neither explains it, check the disk of node {node}.
           tls_error: "Cause not determined. Inspect the TLS handshake of {endpoint} with openssl s_client."
-          leader_changed: "Wait for the next probes. Member {member} has a leader again."
+          leader_changed: "Wait for the next probes. Member {member} has a leader again. If its requests still fail, read its log output."
           cut_from_peers: "Repair the peer connection of member {member}: no heartbeats reach it. Its log output shows whether the network (port 2380), a peer URL or a certificate is at fault."
-          defragmenting: "Wait until member {member} has finished defragmenting. Until then, do not restart it or defragment another member."
-          not_judged: "Wait for the first probes of {endpoint}. They complete within one interval plus the timeout."
+          defragmenting: "Wait while member {member} defragments, and do not restart it or defragment another member. If it takes longer than usual, check the disk of node {node} (iostat -x, dmesg)."
+          not_judged: "Wait for the first probes of {endpoint}. If they do not complete within one interval plus the timeout, read the exporter's log output."
           unknown: "Cause not determined. Check the latest probe results of {endpoint} on the status page, and read the log output of member {member}."
           unreachable: "Cause not determined. Check whether node {node} is up and etcd is running there. If so, check the firewalls and routes to {endpoint}."
           down_with_full_disk: "Free disk space on node {node}, then start member {member}. Do not delete files in its data directory."
@@ -612,7 +674,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
-      ## Recorded because the alert reads a 9m range of it. The second operand supports exporter 0.1, which has no put_excess histogram.
+      # Recorded because the alert reads a 9m range of it. The second operand supports exporter 0.1, which has no put_excess histogram.
       - record: etcd_endpoint:etcd_probe_put_slow:ratio5m
         expr: |-
           max by (${alert_labels}) (
@@ -622,11 +684,11 @@ groups:
                   / ignoring (le) rate(etcd_probe_duration_seconds_count{${probe_selector},operation="put"}[${range_5m}])
             ) ${join_member}
           )
-      ## The offset keeps a short history, as after an installation, from standing in for the whole range.
+      # The offset keeps a short history, as after an installation, from standing in for the whole range.
       - alert: EtcdProbeSlowWrites
         expr: |-
           min_over_time(etcd_endpoint:etcd_probe_put_slow:ratio5m[9m]) > ${EtcdProbeSlowWrites.ticket}
-            and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m
+            and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m ${in_selected_clusters}
             or max by (${alert_labels}) ((etcd_probe_endpoint_state{${probe_selector},state="slow"} == 1) ${join_member})
         for: 1m
         labels:
@@ -639,51 +701,83 @@ groups:
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          slow_no_more: "Wait. Writes through {endpoint} are completing in time again."
+          slow_no_more: "Wait. Writes through {endpoint} are completing in time again. If they slow down again, run etcd-probe-exporter report."
           part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
           slow_way: "Cause not determined. Requests that need no disk are also slow, so check the network path to {endpoint} and the CPU load of node {node}."
           client_load: "Find the client that sends the additional requests to member {member}, and throttle or fix it. On node {node}, ss -tin shows the bytes for each connection."
           cpu_starvation: "Check the CPU limit and throttling of member {member}, and the CPU load, steal time and memory pressure of node {node}. A member that waits for CPU or memory also logs slow disk warnings."
           slow: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
           otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
-  - name: etcd-probe-error-budget
+  # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
+  - name: etcd-probe-budget-sources
     rules:
-      ## Multiwindow, multi-burn-rate alerts. See Google, The Site Reliability Workbook, table 5-8.
       # Successful cluster writes, and the slow ones among them. The second operands are for exporter 0.1.
       - record: instance:etcd_probe_puts:total
         expr: |-
           etcd_probe_cluster_put_excess_seconds_count{${probe_selector}} or on (${exporter_labels}) max without (operation) (etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"})
-      ## Both operands are scraped series. A recorded one can be an evaluation older, and each dip would count as a counter reset.
+      # Both operands are scraped series. A recorded one can be an evaluation older, and each dip would count as a counter reset.
       - record: instance:etcd_probe_slow_puts:total
         expr: |-
           (etcd_probe_cluster_put_excess_seconds_count{${probe_selector}} - ignoring (le) etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"})
             or on (${exporter_labels}) etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"} - ignoring (le, operation) etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}
-      # The fraction of writes that failed or were slow, for exporters that can be compared.
+      # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared.
+      - record: instance:etcd_probe_bad_puts:ratio5m
+        expr: |-
+          sum by (${exporter_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]) or increase(instance:etcd_probe_slow_puts:total[${range_5m}]))
+            / sum by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]))
+            * on (${exporter_labels}) group_right () topk by (${exporter_labels}) (1, group by (${exporter_labels, cluster_id}) (etcd_probe_target_success_timestamp_seconds{${probe_selector},cluster_id!=""}))
+            unless on (${cluster_labels, cluster_id}) last_over_time(cluster_id:etcd_probe_shared:info[7d])
+      - record: instance:etcd_probe_bad_puts:ratio30m
+        expr: |-
+          sum by (${exporter_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[30m]) or increase(instance:etcd_probe_slow_puts:total[30m]))
+            / sum by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]))
+            * on (${exporter_labels}) group_right () topk by (${exporter_labels}) (1, group by (${exporter_labels, cluster_id}) (etcd_probe_target_success_timestamp_seconds{${probe_selector},cluster_id!=""}))
+            unless on (${cluster_labels, cluster_id}) last_over_time(cluster_id:etcd_probe_shared:info[7d])
       - record: instance:etcd_probe_bad_puts:ratio1h
         expr: |-
           sum by (${exporter_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[1h]) or increase(instance:etcd_probe_slow_puts:total[1h]))
             / sum by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]))
-            * on (${exporter_labels}) group_right () group by (${exporter_labels, cluster_id}) (etcd_probe_target_success_timestamp_seconds{${probe_selector},cluster_id!=""})
+            * on (${exporter_labels}) group_right () topk by (${exporter_labels}) (1, group by (${exporter_labels, cluster_id}) (etcd_probe_target_success_timestamp_seconds{${probe_selector},cluster_id!=""}))
             unless on (${cluster_labels, cluster_id}) last_over_time(cluster_id:etcd_probe_shared:info[7d])
-      # The exporters whose writes burn the budgets. That excludes one that is isolated, or has over four times the fraction of bad writes of
-      # another that writes about as often.
+      # The exporters whose writes burn the budgets. An exporter does not count if it is isolated, or if its fraction of bad writes is over four
+      # times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often as any that is
+      # still running, or it could miss intermittent stalls.
       - record: instance:etcd_probe_puts:counted
         expr: |-
           group by (${exporter_labels}) (etcd_probe_cluster_attempts_total{${probe_selector},operation="put"})
             unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
             unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio1h > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
               instance:etcd_probe_bad_puts:ratio1h and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h])
-                > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]))
+                > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]) and etcd_probe_cluster_attempts_total{${probe_selector}})
             )
+      # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison.
+      - record: instance:etcd_probe_puts:counted5m
+        expr: |-
+          instance:etcd_probe_puts:counted and on (${exporter_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
+            unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio5m > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
+              instance:etcd_probe_bad_puts:ratio5m and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}])
+                > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]) and etcd_probe_cluster_attempts_total{${probe_selector}})
+            )
+      - record: instance:etcd_probe_puts:counted30m
+        expr: |-
+          instance:etcd_probe_puts:counted and on (${exporter_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
+            unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio30m > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
+              instance:etcd_probe_bad_puts:ratio30m and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m])
+                > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]) and etcd_probe_cluster_attempts_total{${probe_selector}})
+            )
+  # Multiwindow, multi-burn-rate alerts (Google, The Site Reliability Workbook, table 5-8). A burn rate of 1 uses up the monthly budget in
+  # exactly a month. The alerts follow the series that they use.
+  - name: etcd-probe-error-budget
+    rules:
       # The fraction and number of failed and of slow cluster writes. Each value is the highest of any counted exporter.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
         expr: |-
           max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]))
-            / increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+            / increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted5m)
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
         expr: |-
           max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[30m]))
-            / increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+            / increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
         expr: |-
           max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[1h]))
@@ -694,18 +788,18 @@ groups:
             / increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[6h]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
         expr: |-
-          max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}])) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+          max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}])) and on (${exporter_labels}) instance:etcd_probe_puts:counted5m)
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
         expr: |-
-          max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[30m])) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+          max by (${cluster_labels}) (sum without (reason) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[30m])) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
           max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[${range_5m}])
-            / increase(instance:etcd_probe_puts:total[${range_5m}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+            / increase(instance:etcd_probe_puts:total[${range_5m}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted5m)
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
           max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[30m])
-            / increase(instance:etcd_probe_puts:total[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+            / increase(instance:etcd_probe_puts:total[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
           max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[1h])
@@ -716,22 +810,41 @@ groups:
             / increase(instance:etcd_probe_puts:total[6h]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
-          max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[${range_5m}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
+          max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[${range_5m}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted5m)
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
-          max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted)
-      # The budget burns too fast in both a long and a short window. The "unless" clause drops a single burst that has ended: there was no bad
-      # write for a time shorter than the "for" duration, and no burn in the previous short window. The next three alerts work in the same way.
+          max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[30m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
+      # The number of failed and of slow writes in a range shorter than the "for" duration of the page and of the warning. If 90s hold only one
+      # scrape, the 5m range is used.
+      - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
+        expr: |-
+          max by (${cluster_labels}) (
+            (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_90s}]) or increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]))
+              and on (${exporter_labels}) instance:etcd_probe_puts:counted5m
+          )
+      - record: etcd_cluster:etcd_probe_cluster_put_failures:increase10m
+        expr: |-
+          max by (${cluster_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[10m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
+      - record: etcd_cluster:etcd_probe_cluster_put_slow:increase90s
+        expr: |-
+          max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[${range_90s}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted5m)
+            or etcd_cluster:etcd_probe_cluster_put_slow:increase5m
+      - record: etcd_cluster:etcd_probe_cluster_put_slow:increase10m
+        expr: |-
+          max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[10m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
+      # Pages if too many of the cluster probe's writes fail. The first four lines of the expression are these conditions:
+      #   1. The fraction of failed writes in the last hour is above the burn rate times the allowed fraction.
+      #   2. So is the fraction in the last 5m.
+      #   3. The number of failed writes in the last 5m reaches a minimum.
+      #   4. The failures are not a single burst that has ended: one was in the last 90s, or the 5m before also reached the minimum.
       - alert: EtcdWriteErrorBudgetBurn
         role: page
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
-            unless on (${cluster_labels}) (
-              sum by (${cluster_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_90s}])) == 0
-                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
-            )
+            and (etcd_cluster:etcd_probe_cluster_put_failures:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_failures:increase5m offset 5m >= ${EtcdWriteErrorBudgetBurn.page_at_least})
+            and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
         for: 2m
         labels:
           severity: critical
@@ -740,20 +853,19 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last hour (budget
             ${EtcdWriteErrorBudgetBurn.allowed}).
-            Do now: ${diagnosed_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
+            Do now: ${explained_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+      # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
       - alert: EtcdWriteErrorBudgetBurn
         role: ticket
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
-            unless on (${cluster_labels}) (
-              sum by (${cluster_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[10m])) == 0
-                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
-            )
+            and (etcd_cluster:etcd_probe_cluster_put_failures:increase10m > 0 or etcd_cluster:etcd_probe_cluster_put_failures:increase30m offset 30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least})
+            and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
         for: 15m
         labels:
           severity: warning
@@ -764,18 +876,17 @@ groups:
             (budget ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${diagnosed_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      ## Compacting a large database can stall writes for four seconds every five minutes. No write fails and no endpoint changes state, but
-      ## clients are still affected.
+      # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
+      # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
+      # four seconds every five minutes. No write fails and no endpoint changes state, but clients are still affected.
       - alert: EtcdWriteLatencyBudgetBurn
         role: page
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_slow:ratio5m > ${EtcdWriteLatencyBudgetBurn.page} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_slow:increase5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
-            unless on (${cluster_labels}) (
-              sum by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[${range_90s}])) == 0
-                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least}
-            )
+            and (etcd_cluster:etcd_probe_cluster_put_slow:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least})
+            and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
         for: 2m
         labels:
           severity: critical
@@ -784,20 +895,19 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last hour took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${explained_step_or}Run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
+      # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
       - alert: EtcdWriteLatencyBudgetBurn
         role: ticket
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_slow:ratio30m > ${EtcdWriteLatencyBudgetBurn.ticket} * ${EtcdWriteLatencyBudgetBurn.allowed}
             and etcd_cluster:etcd_probe_cluster_put_slow:increase30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
-            unless on (${cluster_labels}) (
-              sum by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[10m])) == 0
-                unless on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least}
-            )
+            and (etcd_cluster:etcd_probe_cluster_put_slow:increase10m > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least})
+            and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
         for: 15m
         labels:
           severity: warning
@@ -810,12 +920,14 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-upkeep
     rules:
-      ## Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
-      ## size, barely changes on defragmentation. One sample per hour from any exporter is enough.
+      # Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
+      # size, barely changes on defragmentation. One sample per hour from any exporter is enough.
       - record: etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day
         expr: |-
           deriv(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[7d:1h]) * 86400
             and on (${cluster_labels}) count_over_time(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[7d:1h]) > 120
+      # Pages if a member's database file has almost reached its quota. Only etcd 3.6 and later report the quota to the exporter, so
+      # etcd-server.rules.yml has the same alert for etcd's own metrics.
       - alert: EtcdDatabaseFillingUp
         role: page
         expr: |-
@@ -832,7 +944,7 @@ groups:
         first_steps:
           not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
           otherwise: "Find what fills the database, and stop its growth. Defragmentation frees only the unused space."
-      ## The 15m window suppresses the alert once the growth has stopped.
+      # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp
         role: ticket
         expr: |-
@@ -925,11 +1037,12 @@ groups:
                 unless (etcd_probe_tls_peer_chain_not_after_timestamp_seconds{${probe_selector}} > 0) < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{${probe_selector}}
             ) ${join_member}
           ) or max by (${cluster_labels}) (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds{${probe_selector}} - etcd_probe_exporter_client_certificate_not_before_timestamp_seconds{${probe_selector}})
-      # The "unless" clause makes a short-lived certificate (Vault, step-ca) alert only when a small fraction of its lifetime is left.
+      # Pages if a certificate is about to expire. The "unless" clause makes a short-lived certificate (Vault, step-ca) alert only when a
+      # small fraction of its lifetime is left.
       - alert: EtcdCertificateExpiring
         role: page
         expr: |-
-          etcd_endpoint:etcd_probe_certificate_remaining:seconds < ${EtcdCertificateExpiring.page}
+          etcd_endpoint:etcd_probe_certificate_remaining:seconds < ${EtcdCertificateExpiring.page} ${in_selected_clusters}
             unless etcd_endpoint:etcd_probe_certificate_remaining:seconds >= ${EtcdCertificateExpiring.page_share} * etcd_endpoint:etcd_probe_certificate_lifetime:seconds
         for: 5m
         labels:
@@ -950,7 +1063,7 @@ groups:
       - alert: EtcdCertificateExpiring
         role: ticket
         expr: |-
-          etcd_endpoint:etcd_probe_certificate_remaining:seconds < ${EtcdCertificateExpiring.ticket}
+          etcd_endpoint:etcd_probe_certificate_remaining:seconds < ${EtcdCertificateExpiring.ticket} ${in_selected_clusters}
             unless etcd_endpoint:etcd_probe_certificate_remaining:seconds >= ${EtcdCertificateExpiring.ticket_share} * etcd_endpoint:etcd_probe_certificate_lifetime:seconds
         for: 1h
         labels:
@@ -963,8 +1076,8 @@ groups:
             {{ $value | humanizeDuration }}.
             Do now: Renew it, as the runbook describes for your platform.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      ## Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
-      ## on every node.
+      # Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
+      # on every node.
       # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
       - alert: EtcdBackupOld
         expr: |-

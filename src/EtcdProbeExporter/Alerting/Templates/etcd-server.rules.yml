@@ -1,24 +1,30 @@
 ## etcd-probe.rules.yml explains the format, and phrases.yml the ${...} placeholders.
-# Alerts based on etcd's own metrics, scraped directly or through the exporter (/sd/etcd). They fire without the exporter.
+# Alerts based on etcd's own metrics. Each member is evaluated separately. If the metrics are scraped through the exporter (/sd/etcd), these
+# alerts cannot fire while the exporter is down, and EtcdClusterNotMonitored pages instead.
 # The exceptions that use the exporter's metrics, and its diagnosis, need the etcd_cluster and etcd_endpoint labels that /sd/etcd adds.
-# Repeated annotations are YAML aliases. To copy a single rule, take it from prometheusrule.yaml, which has none.
+#
+# The label_replace(label_join(...)) around each expression only sets the node label: it keeps that of the target, or else takes the host from
+# the instance label. A template under "labels" would be shorter, but Prometheus cannot restore such an alert after a restart, and would start
+# its "for" duration again (QueryForStateSeries in rules/alerting.go).
 groups:
   - name: etcd-server
     rules:
+      # Warns if the p99 of a member's WAL fsyncs over 5m is above the threshold.
       # histogram_quantile() interpolates within buckets that double in size, so steady 17ms fsyncs give a p99 of 32ms. The guard makes sure that
       # the latency is really above the threshold: over 1% of the fsyncs exceed the next bucket bound, or their mean exceeds the threshold.
       - alert: EtcdWalFsyncSlow
         role: ticket
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.ticket}
-            and (
-              0.99 * rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.ticket in disk_bounds}"}[${range_5m}])
-                or rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdWalFsyncSlow.ticket}
-            )
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.ticket}
+              and (
+                0.99 * rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.ticket in disk_bounds}"}[${range_5m}])
+                  or rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdWalFsyncSlow.ticket}
+              ),
+          ${end_with_node}
         for: 10m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd member WAL fsync latency is high.
           description: >-
@@ -36,36 +42,39 @@ groups:
             / ignoring (le) (rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])) > 0.995
             unless (rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[1m30s])
               or irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
+      # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, unless its recent fsyncs were fast (see above).
       # The guard drops a p99 that is high only through interpolation, or because of a single hiccup, which stays in a 5m range for 5m. Its 90s are
       # shorter than the "for" duration, and longer than a minute, so a disk that stalls every minute pages.
       - alert: EtcdWalFsyncSlow
         role: page
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
-            unless on (${target_labels}) instance:etcd_disk_wal_fsync:recently_fast
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
+              unless instance:etcd_disk_wal_fsync:recently_fast,
+          ${end_with_node}
         for: 2m
         labels:
           severity: critical
-          node: '${node}'
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
             ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
-            Do now: ${diagnosed_step_or}Reduce other I/O on its disk.{{ end }}
+            Do now: ${member_step_or}Reduce other I/O on its disk.{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
       - alert: EtcdBackendCommitSlow
         role: ticket
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.ticket}
-            and (
-              0.99 * rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.ticket in disk_bounds}"}[${range_5m}])
-                or rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdBackendCommitSlow.ticket}
-            )
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.ticket}
+              and (
+                0.99 * rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.ticket in disk_bounds}"}[${range_5m}])
+                  or rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdBackendCommitSlow.ticket}
+              ),
+          ${end_with_node}
         for: 10m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd member backend commit latency is high.
           description: >-
@@ -74,60 +83,65 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
-      # As for fsyncs.
+      # The same as instance:etcd_disk_wal_fsync:recently_fast, for backend commits.
       - record: instance:etcd_disk_backend_commit:recently_fast
         expr: |-
           (rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.page in disk_bounds}"}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.page in disk_bounds}"}[${range_5m}]))
             / ignoring (le) (rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])) > 0.995
             unless (rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[1m30s])
               or irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
+      # Pages if the p99 of a member's backend commits over 5m is above the threshold, unless its recent commits were fast (see above).
       # The guard drops a single hiccup, and steady 140ms commits, whose interpolated p99 is 255ms.
       - alert: EtcdBackendCommitSlow
         role: page
         expr: |-
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
-            unless on (${target_labels}) instance:etcd_disk_backend_commit:recently_fast
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
+              unless instance:etcd_disk_backend_commit:recently_fast,
+          ${end_with_node}
         for: 2m
         labels:
           severity: critical
-          node: '${node}'
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
             ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
-            Do now: ${diagnosed_step_or}Reduce other I/O on its disk.{{ end }}
+            Do now: ${member_step_or}Reduce other I/O on its disk.{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-      ## The member must have had a leader for the whole range. After a partition heals, it sees the leader a few seconds before entries arrive.
-      ## With --unsafe-no-fsync, a member keeps committing proposals without fsyncs.
-      # A member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. If the exporter
-      # finds that no entries reach the member, EtcdEndpointWriteStalled fires instead.
+      # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
+      # fsync adds no sample to the histogram, so the latency alerts cannot see it.
+      # The member must have had a leader for the whole range, because after a partition heals, it sees the leader a few seconds before entries
+      # arrive. With --unsafe-no-fsync, a member keeps committing proposals without fsyncs. If the exporter finds that no entries reach the member,
+      # EtcdEndpointWriteStalled fires instead.
       - alert: EtcdDiskStalled
         role: fsyncs
         expr: |-
-          increase(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_2m}]) == 0
-            and delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) <= 0
-            and min_over_time(etcd_server_has_leader{${etcd_selector}}[${range_2m}]) == 1
-            and on (${job, cluster, cluster_labels}) delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) > 0
-            unless on (${cluster_labels, etcd_endpoint}) last_over_time(etcd_probe_endpoint_cause_info{${probe_selector},cause="entries_lost"}[${range_2m}])
+          ${with_node}
+            increase(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_2m}]) == 0
+              and delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) <= 0
+              and min_over_time(etcd_server_has_leader{${etcd_selector}}[${range_2m}]) == 1
+              and on (${job, cluster, cluster_labels}) delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) > 0
+              unless on (${cluster_labels, etcd_endpoint}) last_over_time(etcd_probe_endpoint_cause_info{${probe_selector},cause="entries_lost"}[${range_2m}]),
+          ${end_with_node}
         for: 30s
         labels:
           severity: critical
-          node: '${node}'
         annotations:
           summary: etcd member disk is stalled.
           description: >-
             ${member} has completed no WAL fsync for ${range_2m} while the cluster keeps committing. A disk write is likely blocked.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
       - alert: EtcdProbeBucketsMissing
         role: etcd
         expr: |-
-          etcd_server_has_leader{${etcd_selector}} unless on (job, instance) etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}
+          ${with_node}
+            etcd_server_has_leader{${etcd_selector}} unless ignoring (le) etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"},
+          ${end_with_node}
         for: 15m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: Classic histogram buckets are missing for an etcd member.
           description: >-
@@ -139,12 +153,13 @@ groups:
       # The 4m range is shorter than the "for" duration, so a single stall does not fire.
       - alert: EtcdHeartbeatsLate
         expr: |-
-          increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[15m]) > ${EtcdHeartbeatsLate.more_than}
-            and increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[${range_4m}]) > 0
+          ${with_node}
+            increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[15m]) > ${EtcdHeartbeatsLate.more_than}
+              and increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[${range_4m}]) > 0,
+          ${end_with_node}
         for: 5m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd leader is sending heartbeats late.
           description: >-
@@ -156,15 +171,16 @@ groups:
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
       - alert: EtcdPeerNetworkSlow
         expr: |-
-          histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdPeerNetworkSlow.ticket}
-            and (
-              0.99 * rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector},le="${EtcdPeerNetworkSlow.ticket in peer_bounds}"}[${range_5m}])
-                or rate(etcd_network_peer_round_trip_time_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdPeerNetworkSlow.ticket}
-            )
+          ${with_node}
+            histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdPeerNetworkSlow.ticket}
+              and (
+                0.99 * rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector},le="${EtcdPeerNetworkSlow.ticket in peer_bounds}"}[${range_5m}])
+                  or rate(etcd_network_peer_round_trip_time_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdPeerNetworkSlow.ticket}
+              ),
+          ${end_with_node}
         for: 10m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd peer round-trip time is high.
           description: >-
@@ -176,12 +192,13 @@ groups:
           otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members."
       - alert: EtcdWatchersSlow
         expr: |-
-          etcd_debugging_mvcc_slow_watcher_total{${etcd_selector}} > ${EtcdWatchersSlow.more_than}
-            or etcd_debugging_mvcc_pending_events_total{${etcd_selector}} > ${EtcdWatchersSlow.pending_events}
+          ${with_node}
+            etcd_debugging_mvcc_slow_watcher_total{${etcd_selector}} > ${EtcdWatchersSlow.more_than}
+              or etcd_debugging_mvcc_pending_events_total{${etcd_selector}} > ${EtcdWatchersSlow.pending_events},
+          ${end_with_node}
         for: 15m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd member has slow watchers.
           description: >-
@@ -191,14 +208,16 @@ groups:
         first_steps:
           otherwise: "Find the client that is not reading its watches: on node {node}, ss -tn shows a full Send-Q. Restart that client, not the member."
       ## reservedInternalFDNum and LimitListener in etcd's server/embed/etcd.go.
-      # etcd reserves 150 file descriptors. etcd_server_has_leader selects the members among all processes.
+      # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
+      # etcd_server_has_leader selects the members.
       - alert: EtcdOpenFilesHigh
         expr: |-
-          process_open_fds / (process_max_fds - 150) > ${EtcdOpenFilesHigh.ticket} and etcd_server_has_leader{${etcd_selector}}
+          ${with_node}
+            process_open_fds / (process_max_fds - 150) > ${EtcdOpenFilesHigh.ticket} and etcd_server_has_leader{${etcd_selector}},
+          ${end_with_node}
         for: 1m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd member is running out of file descriptors.
           description: >-
@@ -210,11 +229,12 @@ groups:
       # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
-          increase(etcd_network_snapshot_send_failures{${etcd_selector}}[15m]) > 0
-            or etcd_network_snapshot_send_failures{${etcd_selector}} > 0 unless etcd_network_snapshot_send_failures{${etcd_selector}} offset 15m
+          ${with_node}
+            increase(etcd_network_snapshot_send_failures{${etcd_selector}}[15m]) > 0
+              or etcd_network_snapshot_send_failures{${etcd_selector}} > 0 unless etcd_network_snapshot_send_failures{${etcd_selector}} offset 15m,
+          ${end_with_node}
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd leader is failing to send a snapshot.
           description: >-
@@ -223,14 +243,15 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
-      ## Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
+      # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
       - alert: EtcdDatabaseQuotaLow
         expr: |-
-          last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) / (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[${range_5m}]) > 0) > ${EtcdDatabaseQuotaLow.ticket}
+          ${with_node}
+            last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) / (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[${range_5m}]) > 0) > ${EtcdDatabaseQuotaLow.ticket},
+          ${end_with_node}
         for: 10m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd database is running out of quota.
           description: >-
@@ -240,32 +261,35 @@ groups:
         first_steps:
           not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
           otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
-      # Skipped while the probe-based rule applies to the same endpoint.
+      # Pages if a member's database file has almost reached its quota. Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp
         role: etcd_page
         expr: |-
-          last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) / (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[${range_5m}]) > 0) > ${EtcdDatabaseFillingUp.page}
-            unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_size_bytes{${probe_selector}} / (etcd_probe_member_db_quota_bytes{${probe_selector}} > 0) > ${EtcdDatabaseFillingUp.page}
+          ${with_node}
+            last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) / (last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[${range_5m}]) > 0) > ${EtcdDatabaseFillingUp.page}
+              unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_size_bytes{${probe_selector}} / (etcd_probe_member_db_quota_bytes{${probe_selector}} > 0) > ${EtcdDatabaseFillingUp.page},
+          ${end_with_node}
         for: 1m
         labels:
           severity: critical
-          node: '${node}'
         annotations:
           summary: etcd database is about to reach its quota.
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+      # Warns if the growth rates of both the last hour and the last 15m would reach the quota soon. Skipped if the exporter reports the quota.
       - alert: EtcdDatabaseFillingUp
         role: etcd_ticket
         expr: |-
-          ((etcd_server_quota_backend_bytes{${etcd_selector}} > 0) - etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}) / (deriv(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
-            and (etcd_server_quota_backend_bytes{${etcd_selector}} - etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}) / (deriv(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
-            unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_quota_bytes{${probe_selector}}
+          ${with_node}
+            ((etcd_server_quota_backend_bytes{${etcd_selector}} > 0) - etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}) / (deriv(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
+              and (etcd_server_quota_backend_bytes{${etcd_selector}} - etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}) / (deriv(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
+              unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_quota_bytes{${probe_selector}},
+          ${end_with_node}
         for: 15m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
@@ -276,15 +300,16 @@ groups:
       - alert: EtcdDatabaseGrowing
         role: etcd
         expr: |-
-          ((last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[15m]) > 0) - last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[15m]) > 0)
-            / (deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h]) > 0) < ${EtcdDatabaseGrowing.within}
-            and deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[1d:1h]) * 4 > deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h])
-            and count_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h]) > 120
-            unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_quota_bytes{${probe_selector}}
+          ${with_node}
+            ((last_over_time(etcd_server_quota_backend_bytes{${etcd_selector}}[15m]) > 0) - last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[15m]) > 0)
+              / (deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h]) > 0) < ${EtcdDatabaseGrowing.within}
+              and deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[1d:1h]) * 4 > deriv(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h])
+              and count_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[7d:1h]) > 120
+              unless on (${cluster_labels, etcd_endpoint}) etcd_probe_member_db_quota_bytes{${probe_selector}},
+          ${end_with_node}
         for: 15m
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd database is projected to reach its quota within days.
           description: >-
@@ -293,13 +318,14 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdDatabaseFragmented
         expr: |-
-          (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[${range_5m}]) > 0)
-            / last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) < ${EtcdDatabaseFragmented.ticket}
-            and last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) > ${EtcdDatabaseFragmented.at_least}
+          ${with_node}
+            (last_over_time(etcd_mvcc_db_total_size_in_use_in_bytes{${etcd_selector}}[${range_5m}]) > 0)
+              / last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) < ${EtcdDatabaseFragmented.ticket}
+              and last_over_time(etcd_mvcc_db_total_size_in_bytes{${etcd_selector}}[${range_5m}]) > ${EtcdDatabaseFragmented.at_least},
+          ${end_with_node}
         for: 1h
         labels:
           severity: warning
-          node: '${node}'
         annotations:
           summary: etcd database is highly fragmented.
           description: >-

@@ -21,9 +21,6 @@ exporter_labels: [job, instance, cluster_labels]
 series_labels: [job, instance, cluster_labels, etcd_endpoint]
 alert_labels: [cluster_labels, etcd_endpoint, etcd_member, node]
 
-# The labels that identify a member's scrape target.
-target_labels: [job, instance, cluster, cluster_labels, etcd_member]
-
 # The labels that identify one set of shards. All releases of the Helm chart share a job, so the Prometheus Operator's namespace and service
 # labels are needed too. The exporter's own series have no etcd_cluster label, but they can have the other cluster_labels.
 shard_labels: [job, namespace, service, cluster_labels]
@@ -40,6 +37,13 @@ shards: >-
 # duplicates on the "one" side of a join fail the whole rule. That side must therefore always be aggregated first.
 join_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info'
 
+# Recorded series take no selector, so an alert that reads nothing else would also fire for the clusters of another rule set.
+in_selected_clusters: 'and on (${cluster_labels}) etcd_probe_endpoint_configured{${probe_selector}}'
+
+# Follows "unless timestamp(METRIC)", and drops a series that has disappeared without a staleness marker. With remote write, the samples of a
+# scrape arrive at different times, so this allows for one more scrape.
+before_last_scrapes: '+ 1.5 * ${scrape_interval} < on (job, instance) group_left () max by (job, instance) (timestamp(up))'
+
 # Captures the host of an address, in a regular expression.
 host: '\[?([^;]+?)\]?(?::[0-9]+)?'
 
@@ -53,25 +57,39 @@ disk_probe_bounds: [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]
 endpoint: >-
   {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }})
 
-# For rules on etcd's own metrics, where the scrape target is the member.
-node: '{{ or $labels.node (reReplaceAll ":[0-9]+$" "" $labels.instance) }}'
+# For rules on etcd's own metrics, where the scrape target is the member. The first two enclose an expression, and set its node label to the
+# host of the instance label unless it has one.
+with_node: 'label_replace(label_join('
+end_with_node: '"node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")'
 member: 'Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }})'
 
-# The annotations with the exporter's diagnosis. They are empty while it has none, or is down.
+# Each of these opens a range action over the exporter's diagnosis, which is absent while the exporter has none or is down. The second requires
+# that the diagnosis explains the alert, and the third that it does so for the alert's member.
 with_diagnosis: '{{ range printf "etcd:diagnosis:info{${cluster_matchers}}" ${cluster_values} | query }}'
+with_explanation: >-
+  {{ range printf "etcd:diagnosis:info{${cluster_matchers}} and on (instance, etcd_cluster, diagnosis)
+  etcd_probe_cluster_diagnosis_explains{alert=%q}" ${cluster_values} "${name}" | query }}
+with_member_explanation: >-
+  {{ range printf "etcd:diagnosis:info{${cluster_matchers}} and on (instance, etcd_cluster, diagnosis)
+  etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" ${cluster_values} "${name}" (or $labels.etcd_member $labels.etcd_endpoint
+  $labels.instance) | query }}
 diagnosis: '${with_diagnosis}{{ .Labels.diagnosis }}{{ end }}'
-first_step: '${with_diagnosis}{{ .Labels.first_step }}{{ end }}'
 
-# The end of a description. Alerts that a fault can raise, and those whose default step changes a member, all give the step of the diagnosis,
-# so that they cannot conflict.
+# The step at the end of a description, followed by the alert's own step and {{ end }}. The first_step annotation is the same without the
+# alert's own step. Warnings take any diagnosed step, so that they cannot conflict with a page, and so do the alerts for an outage of the whole
+# cluster, which always follows from another fault. Every other critical alert keeps its own step unless the diagnosis explains it.
 diagnosed_step_or: '${with_diagnosis}{{ .Labels.first_step }}{{ else }}'
+explained_step_or: '${with_explanation}{{ .Labels.first_step }}{{ else }}'
+member_step_or: '${with_member_explanation}{{ .Labels.first_step }}{{ else }}'
 diagnosed_step_or_default: '${diagnosed_step_or}${do_now}{{ end }}'
+explained_step_or_default: '${explained_step_or}${do_now}{{ end }}'
+member_step_or_default: '${member_step_or}${do_now}{{ end }}'
 diagnosed_step_or_check: '${diagnosed_step_or}Run etcd-probe-exporter check.{{ end }}'
 
 # Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster.
 # Without one, runbook_url is the command that prints the runbook, and dashboard_url is a Grafana path.
 # exporter_url opens a range action, so it must be followed by {{ else }} ... {{ end }}.
-exporter_url: '{{ range printf "etcd:exporter:info{${cluster_matchers}}" ${cluster_values} | query }}http://{{ .Labels.instance }}/'
+exporter_url: '{{ range printf "topk(1, etcd:exporter:info{${cluster_matchers}})" ${cluster_values} | query }}http://{{ .Labels.instance }}/'
 default_runbook_url: >-
   ${exporter_url}runbooks/${name}?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook
   ${name}{{ end }}

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
@@ -38,6 +39,16 @@ public sealed class CauseDefinitionTests
 
     [Fact]
     public void Degradation_has_no_disruptive_step() => DegradationCauses.All.Should().NotContain(cause => cause.IsDisruptive);
+
+    [Fact]
+    public void No_step_says_only_to_wait() => Definitions.Where(cause => cause.Action == RemediationAction.Wait)
+        .Select(cause => cause.StepTemplate).Should().NotBeEmpty().And.AllSatisfy(step => step.Should().Contain(". If "));
+
+    /// <summary>The gate withholds these steps while data may differ.</summary>
+    [Fact]
+    public void Every_step_that_starts_a_member_is_marked() => Definitions
+        .Where(cause => Regex.IsMatch(cause.StepTemplate, @"\b[Ss]tart (member|it|any|the)\b"))
+        .Should().NotBeEmpty().And.OnlyContain(cause => cause.StartsMember);
 
     /// <summary>The text comes from the rule template and the action from the definition, and they must agree.</summary>
     [Fact]

@@ -1,0 +1,68 @@
+using EtcdProbeExporter.Harness.Alerting;
+
+namespace EtcdProbeExporter.IntegrationTests.Rules;
+
+/// <summary>A way to run the exporters and to scrape them. Every row of the paging scorecard must hold in each one.</summary>
+/// <param name="Exporters">The prefixes of the names of the recorded exporters that run.</param>
+internal sealed record Deployment(string Name, params string[] Exporters)
+{
+    /// <summary>The exporter that is in every deployment if the scenario has it, because the scenario's fault affects only it.</summary>
+    public const string AdditionalExporter = "relayed";
+
+    /// <summary>The team whose rules select the scenario's cluster, in a deployment with two rule sets.</summary>
+    public const string OwnTeam = "own";
+
+    public const string OtherTeam = "other";
+
+    public static readonly Deployment OneExporter = new("one exporter", "first");
+
+    public static readonly Deployment ThreeExporters = new("three exporters", "first", "second", "third");
+
+    /// <summary>The first sample of a fault is up to 45s later, and an urgent alert waits for a second one. The settings stay the same.</summary>
+    public static readonly Deployment SlowScrapes =
+        ThreeExporters with { Name = "1m scrapes", Edit = RecordingEdits.ScrapeOnceAMinute, Delay = TimeSpan.FromSeconds(105) };
+
+    /// <summary>Other exporters probe at other moments, so they can see a fault one scrape later.</summary>
+    public static readonly Deployment Sidecars = new("an exporter for each member", "sidecar-") { Delay = Recording.ScrapeInterval };
+
+    public static readonly Deployment WithoutMemberMetrics = new("members whose metrics cannot be read", "no-metrics")
+    {
+        Edit = recorded => recorded.Where(series => !series.IsMember),
+        Delay = Recording.ScrapeInterval,
+    };
+
+    /// <summary>The deployments other than <see cref="OneExporter"/> and <see cref="SlowScrapes"/>.</summary>
+    public static IReadOnlyList<Deployment> Others { get; } =
+    [
+        ThreeExporters,
+        new("a slow and a read-only exporter", "first", "slow", "read-only"),
+        OneExporter with { Name = "an unrelated cluster of the same name", Edit = recorded => recorded.Concat(LoadUnrelatedCluster()) },
+        OneExporter with { Name = "no staleness markers", Edit = RecordingEdits.WithoutStalenessMarkers },
+        ThreeExporters with { Name = "exporters that get new addresses", Edit = RecordingEdits.WithNewAddresses, Delay = 2 * Recording.ScrapeInterval },
+        Sidecars,
+        WithoutMemberMetrics,
+        OneExporter with { Name = "members that share an instance label", Edit = RecordingEdits.WithSharedMemberInstance },
+        OneExporter with
+        {
+            Name = "two rule sets",
+            Teams = [OwnTeam, OtherTeam],
+            Edit = recorded => recorded.WithTeam(OwnTeam).Concat(
+                LoadUnrelatedCluster().Select(series => series.Replace("etcd_cluster=\"default\"", "etcd_cluster=\"other\"")).WithTeam(OtherTeam)),
+        },
+    ];
+
+    public Func<IEnumerable<RecordedSeries>, IEnumerable<RecordedSeries>> Edit { get; init; } = recorded => recorded;
+
+    /// <summary>How much later than its deadline a page may fire. If zero, no page may fire later than with one exporter.</summary>
+    public TimeSpan Delay { get; init; }
+
+    /// <summary>The teams that each have their own generated rule set. If empty, Prometheus loads the shipped rules.</summary>
+    public IReadOnlyList<string> Teams { get; init; } = [];
+
+    public IEnumerable<RecordedSeries> SelectSeries(Recording recording) => Edit(recording.Series.Where(series =>
+        series.IsMember || series.Target == AdditionalExporter || Exporters.Any(name => series.Target.StartsWith(name, StringComparison.Ordinal))));
+
+    /// <summary>Returns a healthy cluster with the same name, endpoint addresses and member names.</summary>
+    private static IEnumerable<RecordedSeries> LoadUnrelatedCluster() =>
+        OneExporter.SelectSeries(Recording.Load("unrelated-cluster")).Select(series => series.PrefixInstance("other-"));
+}

@@ -1,0 +1,106 @@
+using EtcdProbeExporter.Harness.Alerting;
+
+namespace EtcdProbeExporter.IntegrationTests.Rules;
+
+/// <summary>One scenario of the paging scorecard, with what the rules must do in it.</summary>
+/// <param name="Page">The page that must fire, or null if none may.</param>
+internal sealed record ScorecardRow(string Scenario, string Description, RequiredPage? Page = null)
+{
+    private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
+    private const string DisruptsMember = @"(^|\. )(Stop|Restart|Replace) member";
+
+    private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60, "disk", "^(Start|Restart|Replace)|[Dd]efragment(ing)? ");
+    private static readonly RequiredPage SlowDisk = new("EtcdWalFsyncSlow", 150, "Reduce other I/O", ChangesMember);
+    private static readonly RequiredPage NotMonitored = new("EtcdClusterNotMonitored", 195, "Check etcd first", ChangesMember);
+    private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 60, "log output|Start member|disk", DisruptsMember);
+    private static readonly RequiredPage WritesStall = new("EtcdEndpointWriteStalled", 180, "disk", ChangesMember);
+
+    public static IReadOnlyList<ScorecardRow> All { get; } =
+    [
+        new("hung-follower-disk", "A follower's disk hangs", HungDisk),
+        new("hung-leader-disk", "The leader's disk hangs", HungDisk),
+        new("slow-disks", "fdatasync takes 8s on the leader and 1s on both followers", HungDisk),
+        new("slow-follower-disk", "fdatasync takes 1.2s on one follower", SlowDisk) { MustNotFire = "EtcdLargePacketsLost" },
+        new("stall-every-minute", "fdatasync takes 600 ms on one follower for 10s each minute", SlowDisk),
+        new("two-frozen", "Two of three members are frozen", new("EtcdQuorumLost", 45, "log output", DisruptsMember)),
+        new("two-killed", "Two of three members are killed", new("EtcdQuorumLost", 45, "Start member", DisruptsMember)),
+        new("no-space", "The database reaches its quota", new("EtcdAlarmNoSpace", 30, "database", ChangesMember)),
+        new("split-brain", "A member restarts as a separate cluster", new("EtcdSplitBrain", 30, "clients", ChangesMember)),
+        new(
+            "revision-bumped-then-stopped",
+            "A restore bumps the revision of one member, which then stops",
+            new("EtcdConsistencyViolation", 45, "Back up every", ChangesMember)),
+        new("hung-disk-during-defragmentation", "A defragmenting follower's disk hangs", HungDisk with { DeadlineSeconds = 150 }),
+        new(
+            "long-leader-defragmentation",
+            "A defragmentation blocks the leader for 4 minutes",
+            new("EtcdLeaseFailing", 150, "disk|leader", ChangesMember)),
+        new("backend-blocked-repeatedly", "A follower's backend is blocked for 80s of every 90s", WritesStall),
+        new("exporters-die", "All exporters die, and the members' metrics stop with them", NotMonitored)
+        {
+            Recording = "calm",
+            Edit = series => [series.FailScrapes()],
+        },
+        new("exporters-cannot-start", "All exporters are replaced by ones that cannot start", NotMonitored)
+        {
+            Recording = "calm",
+            Edit = series => series.IsMember ? [series.FailScrapes()] : series.ReplaceWithFailingTarget(),
+        },
+
+        new("calm", "No fault"),
+        new("disk-hiccup", "fdatasync takes 600 ms on one follower for 10s, once"),
+        new("short-disk-hang", "A follower's disk hangs for 19s, once") { MustNotFire = "EtcdProbeExporterIsolated" },
+        new("commits-below-threshold", "Every backend commit takes 140 ms"),
+        new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = "EtcdFrequentLeaderChanges" },
+        new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = "EtcdFrequentLeaderChanges" },
+        new("one-member-down", "The leader is killed and stays down") { MustWarn = "EtcdEndpointDown" },
+        new("defragmentation", "A defragmentation blocks a follower for 30s"),
+        new("rolling-defragmentation", "Defragmentations block each member for 60s, 38s apart, the leader last")
+        {
+            MustNotFire = "EtcdEndpointDown",
+        },
+        new("exporter-restart", "An exporter is down for 20s") { MustNotFire = "EtcdProbeStale" },
+        new("additional-exporter-dies", "An additional exporter dies")
+        {
+            Recording = "calm",
+            Edit = series => series.Target == "second"
+                ? [series, series.PrefixInstance("additional-").FailScrapes() with { Target = Deployment.AdditionalExporter }]
+                : [series],
+            MustWarn = "EtcdProbeExporterDown",
+        },
+        new("exporters-removed", "All exporters are removed from the scrape job")
+        {
+            Recording = "calm",
+            Edit = series => [series.RemoveTarget()],
+        },
+        new("exporter-cut-off", "An additional exporter is cut off from all members") { MustWarn = "EtcdProbeExporterIsolated" },
+        new("exporter-cut-off-at-30s", "The same, with a probe interval of 30s") { MustWarn = "EtcdProbeExporterIsolated" },
+        new("exporter-cut-off-at-60s", "The same, with a probe interval of 60s") { MustWarn = "EtcdProbeExporterIsolated" },
+        new("follower-partitioned-without-status", "A follower of five is cut from its peers, and the exporter may not call Status")
+        {
+            MustWarn = "EtcdEndpointDown",
+        },
+    ];
+
+    /// <summary>The name of the recording from which the scenario is derived.</summary>
+    public string Recording { get; init; } = Scenario;
+
+    /// <summary>Turns a series of the recording into those of the scenario.</summary>
+    public Func<RecordedSeries, IEnumerable<RecordedSeries>> Edit { get; init; } = series => [series];
+
+    public string? MustWarn { get; init; }
+
+    public string? MustNotFire { get; init; }
+
+    /// <summary>The page, or null for none, in each deployment that lacks the evidence for <see cref="Page"/>.</summary>
+    public Dictionary<Deployment, RequiredPage?> Exceptions { get; } = [];
+
+    public static ScorecardRow Get(string scenario) => All.Single(row => row.Scenario == scenario);
+
+    public Recording Load() => new([.. Harness.Alerting.Recording.Load(Recording).Series.SelectMany(Edit)]);
+}
+
+/// <param name="Alert">The critical alert that must fire by the deadline.</param>
+/// <param name="MustSay">A regular expression that its first step must match.</param>
+/// <param name="MustNeverSay">A regular expression that no step of any page in the scenario may match.</param>
+internal sealed record RequiredPage(string Alert, int DeadlineSeconds, string MustSay, string MustNeverSay);

@@ -1,0 +1,24 @@
+using System.Diagnostics;
+
+namespace EtcdProbeExporter.TestSupport;
+
+/// <summary>Reads the rule files of earlier releases from the repository's history.</summary>
+internal static class ReleasedRules
+{
+    /// <summary>The commits of 1.0.0 and 1.1.0.</summary>
+    public static readonly string[] Revisions = ["db5184d9", "15a70532"];
+
+    /// <summary>Throws if the clone lacks the revision.</summary>
+    public static IEnumerable<(string Name, string Content)> Read(string revision) =>
+        from path in Directory.GetFiles(RuleFiles.RulesDirectory, "*.rules.yml")
+        let name = Path.GetFileName(path)
+        select (name, Show($"{revision}:rules/{name}"));
+
+    private static string Show(string file)
+    {
+        using var git = Process.Start(new ProcessStartInfo("git", ["-C", Repository.Root, "show", file]) { RedirectStandardOutput = true })!;
+        var content = git.StandardOutput.ReadToEnd();
+        git.WaitForExit();
+        return git.ExitCode == 0 ? content : throw new InvalidOperationException($"git cannot show {file}; a shallow clone lacks it");
+    }
+}
