@@ -33,7 +33,7 @@ internal sealed record ProbeConfiguration
     /// <summary>The size of each written value, in bytes.</summary>
     public int ValueSize { get; init; } = 64;
 
-    /// <summary>Every Nth put through an endpoint writes a large value. Zero disables this.</summary>
+    /// <summary>Every Nth write through an endpoint carries a large value. Zero disables this.</summary>
     public int LargeValueEvery { get; init; } = 10;
 
     /// <summary>The key prefix that is read once a minute to measure watch latency under read load, or null to disable this.</summary>

@@ -85,6 +85,15 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
             _etcd.KVClient.TxnAsync, CreateConditionalPut(alwaysFalse, key, value), timeout, cancellationToken, requiredConnection);
     }
 
+    /// <summary>Like <see cref="CommitNoOpAsync"/>, except that the put executes if the key does not exist.</summary>
+    public Task<GrpcCallResult<TxnResponse>> PutIfMissingAsync(
+        ByteString key, ByteString value, int requiredConnection, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var missing = new Compare { Target = Compare.Types.CompareTarget.Version, Result = Compare.Types.CompareResult.Equal, Version = 0 };
+        return CallAsync(
+            _etcd.KVClient.TxnAsync, CreateConditionalPut(missing, key, value), timeout, cancellationToken, requiredConnection);
+    }
+
     /// <summary>
     /// Performs the conditional put that Kubernetes uses (k8s.io/apiserver pkg/storage/etcd3/store.go). The put executes if the key's mod
     /// revision equals <paramref name="modRevision"/>, where 0 means that the key does not exist. Otherwise the response contains the
@@ -133,6 +142,10 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
 
         return result;
     }
+
+    /// <summary>Sends a range request that is not a probe, so its outcome does not count toward <see cref="HasRepeatedTimeouts"/>.</summary>
+    public Task<GrpcCallResult<RangeResponse>> RangeAsync(RangeRequest request, TimeSpan timeout, CancellationToken cancellationToken) =>
+        CallAsync(_etcd.KVClient.RangeAsync, request, timeout, cancellationToken);
 
     /// <summary>
     /// Performs a serializable read of a key range, excluding the end key, and discards the keys and values. dotnet-etcd would allocate an

@@ -25,8 +25,11 @@ internal sealed class ProbeKeys
 
     public ByteString Cluster { get; }
 
-    /// <summary>The key of the large-value probe. No other probe reads it.</summary>
+    /// <summary>The key of the large-value probe. It is written only if it does not exist.</summary>
     public ByteString Large => CreateKey("large");
+
+    /// <summary>The range of all endpoint keys, including those of other exporters and of former endpoints. It excludes the end.</summary>
+    public (ByteString From, ByteString End) EndpointRange => (CreateKey("endpoint/"), CreateKey("endpoint0"));
 
     public ByteString ForEndpoint(string endpointLabel) => CreateKey($"endpoint/{endpointLabel}");
 

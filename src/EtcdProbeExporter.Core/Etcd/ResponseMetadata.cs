@@ -18,10 +18,17 @@ internal sealed record ResponseMetadata(ulong ClusterId, ulong MemberId, long Re
     /// <summary>The evidence from a put or linearizable read that a member served, or null if the response proves nothing.</summary>
     public KeyEvidence? Evidence { get; init; }
 
+    /// <summary>Whether the response acknowledges a no-op write, which creates no revision and no watch event.</summary>
+    public bool IsNoOp { get; init; }
+
     /// <summary>Converts a header. Returns null if there is none, which is possible for alarm and member list responses.</summary>
     public static ResponseMetadata? From(ResponseHeader? header, KeyEvidence? evidence = null) => header is null
         ? null
-        : new ResponseMetadata(header.ClusterId, header.MemberId, header.Revision, header.RaftTerm) { Evidence = evidence };
+        : new ResponseMetadata(header.ClusterId, header.MemberId, header.Revision, header.RaftTerm)
+        {
+            Evidence = evidence,
+            IsNoOp = evidence is { Key: null },
+        };
 
     /// <summary>
     /// Returns the cluster ID reported by the most members. The first ID wins a tie, so that the result does not flap between two.

@@ -28,9 +28,6 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     /// <summary>How long frequent sampling continues after a degradation, to catch the last slow fsync and the recovery.</summary>
     private static readonly TimeSpan DegradationHoldTime = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long the figures of a sample are shown. It allows for the longest routine interval and delay.</summary>
-    private static readonly TimeSpan SummaryLifetime = TimeSpan.FromMinutes(3);
-
     /// <summary>How long the figures remain once fetches fail, and the age at which those of a member that is down expire.</summary>
     private static readonly TimeSpan FailureGracePeriod = TimeSpan.FromSeconds(15);
 
@@ -155,7 +152,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     private static (MemberMetricsSummary? Summary, MemberMetricsError? Error) GetSummary(
         MemberMetricsHistory history, bool isDown, Instant now)
     {
-        if (history.Summary is not { } summary || now - summary.SampledAt > (isDown ? FailureGracePeriod : SummaryLifetime))
+        if (history.Summary is not { } summary || now - summary.SampledAt > (isDown ? FailureGracePeriod : MemberMetricsSummary.Lifetime))
         {
             return (null, history.Error);
         }

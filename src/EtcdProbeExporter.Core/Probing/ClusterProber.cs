@@ -30,6 +30,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly IReadOnlyList<OptionalProbeRegistration> _optionalProbes;
     private readonly ProbeTimetable _timetable;
     private readonly StartBarrier _startBarrier;
+    private readonly StartBarrier _historyBarrier;
     private readonly LoopGroup _loops;
     private readonly ResultExpiry _snapshotExpiry;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
@@ -47,6 +48,8 @@ internal sealed class ClusterProber : IDisposable
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
+        _historyBarrier = new StartBarrier(1, _time);
+        History = new HistoryGuard(cluster, () => _endpoints.Select(e => e.Endpoint));
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
         FailoverExpiry = ResultExpiry.ForProbes(cluster);
@@ -57,6 +60,7 @@ internal sealed class ClusterProber : IDisposable
         }
 
         _loops.Add(cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), RunFailoverProbesAsync);
+        _loops.AddRecurring(cluster.CreateErrorBoundary(ExporterComponent.Probe, "history check"), CheckHistoryAsync);
         _loops.AddRecurring(
             cluster.CreateErrorBoundary(ExporterComponent.Connection, "credential reload"),
             RefreshCredentialsAsync,
@@ -67,6 +71,8 @@ internal sealed class ClusterProber : IDisposable
 
     /// <summary>The endpoints that are currently probed.</summary>
     public IReadOnlyList<EndpointProber> Endpoints => _endpoints;
+
+    public HistoryGuard History { get; }
 
     /// <summary>The operations of the cluster probe.</summary>
     public ImmutableArray<FailoverProbe> FailoverProbes { get; }
@@ -81,7 +87,11 @@ internal sealed class ClusterProber : IDisposable
     public Instant? ResultsFrozenAt { get; set; }
 
     /// <summary>Runs the probes until canceled.</summary>
-    public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
+    public Task RunAsync(CancellationToken cancellationToken)
+    {
+        History.Start();
+        return _loops.RunAsync(cancellationToken);
+    }
 
     /// <summary>Starts probing a discovered endpoint and includes it in the cluster probe.</summary>
     public void AddDiscovered(EndpointAddress address) => StartEndpoint(address, EndpointSource.Discovered);
@@ -117,6 +127,7 @@ internal sealed class ClusterProber : IDisposable
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? Cluster.Identity.Id : null,
             IsWritable = IsWritable([.. puts], since, [.. GetWriteSkipReasons(tick: 1)]),
+            ExcessHistory = History.Excess,
         };
     }
 
@@ -140,8 +151,8 @@ internal sealed class ClusterProber : IDisposable
     /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
     /// </summary>
     public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
-        _endpoints.Select(e => e.Endpoint.Status).Where(s => Cluster.Identity.Matches(s?.ClusterId))
-            .Select(s => WriteGuard.GetSkipReason(s, tick));
+        _endpoints.Select(e => e.Endpoint).Where(e => Cluster.Identity.Matches(e.Status?.ClusterId))
+            .Select(e => WriteGuard.GetSkipReason(e.Member, Cluster, tick));
 
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
 
@@ -172,9 +183,24 @@ internal sealed class ClusterProber : IDisposable
         this,
         Cluster);
 
-    private async Task RunFailoverProbesAsync(CancellationToken cancellationToken)
+    private async Task<TimeSpan> CheckHistoryAsync(CancellationToken cancellationToken)
     {
         await _startBarrier.WaitAsync(cancellationToken);
+        var delay = await History.CheckAsync(cancellationToken);
+        _historyBarrier.Signal();
+        return delay;
+    }
+
+    /// <summary>Waits briefly for the initial reads and the first history check, which determine where and how the probes write.</summary>
+    private async Task WaitForFirstWriteAsync(CancellationToken cancellationToken)
+    {
+        await _startBarrier.WaitAsync(cancellationToken);
+        await _historyBarrier.WaitAsync(cancellationToken);
+    }
+
+    private async Task RunFailoverProbesAsync(CancellationToken cancellationToken)
+    {
+        await WaitForFirstWriteAsync(cancellationToken);
         var loops = new LoopGroup(_time);
         foreach (var probe in FailoverProbes)
         {
@@ -196,9 +222,15 @@ internal sealed class ClusterProber : IDisposable
         var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, Cluster, _observer);
         var prober = new EndpointProber(endpoint, source, _optionalProbes);
         _endpointLoops.Add(prober, _loops.Add(
-            Cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
+            Cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(OnInitialReadsAsync, token)));
         _endpointsByLabel[address.Label] = endpoint;
         _endpoints = [.. _endpoints, prober];
+    }
+
+    private Task OnInitialReadsAsync(CancellationToken cancellationToken)
+    {
+        _startBarrier.Signal();
+        return WaitForFirstWriteAsync(cancellationToken);
     }
 
     private Task<TimeSpan> RefreshCredentialsAsync(CancellationToken cancellationToken)

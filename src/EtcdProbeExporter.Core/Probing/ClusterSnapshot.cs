@@ -28,6 +28,9 @@ internal sealed record ClusterSnapshot
     /// </summary>
     public required bool? IsWritable { get; init; }
 
+    /// <inheritdoc cref="HistoryGuard.Excess"/>
+    public ExcessHistory? ExcessHistory { get; init; }
+
     /// <summary>Whether there is a cluster to evaluate. False if every endpoint is known not to represent an etcd member.</summary>
     public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.RepresentsMember());
 

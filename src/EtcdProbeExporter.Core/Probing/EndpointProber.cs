@@ -45,7 +45,8 @@ internal sealed class EndpointProber : IDisposable
     ];
 
     /// <summary>Warms up the connection and then runs the probes until canceled.</summary>
-    public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
+    /// <param name="onInitialReads">Is called after the initial reads, and completes when the first write may be sent.</param>
+    public async Task RunAsync(Func<CancellationToken, Task> onInitialReads, CancellationToken cancellationToken)
     {
         var loops = new LoopGroup(Endpoint.Cluster.Time);
         foreach (var probe in Probes)
@@ -61,7 +62,7 @@ internal sealed class EndpointProber : IDisposable
 
         try
         {
-            await WarmUpAsync(startBarrier, cancellationToken);
+            await WarmUpAsync(onInitialReads, cancellationToken);
             await loops.RunAsync(cancellationToken);
         }
         finally
@@ -145,13 +146,12 @@ internal sealed class EndpointProber : IDisposable
     /// Sends each request once without counting it. The first call in a process spends about 50 ms on JIT compilation, and it opens the
     /// connection. That time must not be reported as etcd latency.
     /// </summary>
-    private async Task WarmUpAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
+    private async Task WarmUpAsync(Func<CancellationToken, Task> onInitialReads, CancellationToken cancellationToken)
     {
         await RunLimitedAsync(() => Task.WhenAll(
             Endpoint.Connection.UseAsync(client => Endpoint.Requests.SendReadsAsync(client, cancellationToken)),
             DetectGatewayAsync(cancellationToken)));
-        startBarrier.Signal();
-        await startBarrier.WaitAsync(cancellationToken);
+        await onInitialReads(cancellationToken);
         await RunLimitedAsync(
             () => Endpoint.Connection.UseAsync(client => Endpoint.Requests.SendWarmUpPutAsync(client, cancellationToken)));
 

@@ -113,7 +113,19 @@ internal sealed class FailoverProbe(OperationState state, TickPace pace, Cluster
 
     protected override void OnRecorded(ProbeResult result)
     {
-        if (result is { Operation: ProbeOperation.Put, Response: { } response } && Cluster.Probe.Write == WriteMode.Put)
+        if (result is not { Operation: ProbeOperation.Put, Response: { } response })
+        {
+            return;
+        }
+
+        if (response.IsNoOp)
+        {
+            foreach (var probe in prober.Endpoints.SelectMany(endpoint => endpoint.OptionalProbes))
+            {
+                probe.OnClusterNoOp();
+            }
+        }
+        else
         {
             _loops?.AddOnce(
                 Cluster.CreateErrorBoundary(ExporterComponent.Watch, "watch event delivery"),

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Probing;
 
@@ -27,6 +28,9 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     public ulong? LastId => Volatile.Read(ref _lastId) is not 0 and var id ? id : null;
 
     public MemberListResult MemberList => _memberList;
+
+    /// <summary>Returns the history of the member's own metrics, without samples that came from another member.</summary>
+    public MemberMetricsHistory GetMetrics(MemberMetricsStore store) => store.Get(endpoint).Verify(LastId);
 
     public void RecordStatus(StatusSample? sample)
     {

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
@@ -23,6 +24,9 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
     /// <summary>The size of the written value, in bytes.</summary>
     public int ValueSize { get; init; } = cluster.Probe.ValueSize;
 
+    /// <summary>Whether the value is stored only if the key does not exist. Later writes carry it through raft as a no-op.</summary>
+    public bool IsStoredOnce { get; init; }
+
     /// <summary>Writes the key, but only to the expected cluster. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
     /// <param name="endpoint">The label of the endpoint that the client is connected to.</param>
     public async Task<ProbeResult> PutAsync(EtcdClient client, string endpoint, TimeSpan timeout, CancellationToken cancellationToken)
@@ -38,12 +42,16 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
             var target = cluster.Keys.EnsureUnderPrefix(key);
             var (result, isNotSent) = cluster.Probe.Write switch
             {
-                WriteMode.Put when isEtcd => ToWriteResult(
+                WriteMode.Put when !isEtcd => await ConditionalPutAsync(client, connection, timeout, cancellationToken),
+                WriteMode.Put when IsStoredOnce => ToWriteResult(
+                    await client.PutIfMissingAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
+                    r => r.Header,
+                    new KeyEvidence(null, null)),
+                WriteMode.Put when cluster.Puts.IsOpen(cluster.Time.Now()) => ToWriteResult(
                     await client.PutAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
                     r => r.Header,
                     new KeyEvidence(_keyName, null)),
-                WriteMode.Put => await ConditionalPutAsync(client, connection, timeout, cancellationToken),
-                WriteMode.Commit => ToWriteResult(
+                WriteMode.Put or WriteMode.Commit => ToWriteResult(
                     await client.CommitNoOpAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
                     r => r.Header,
                     new KeyEvidence(null, null)),

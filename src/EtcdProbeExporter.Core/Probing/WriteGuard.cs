@@ -1,4 +1,6 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Probing;
 
@@ -18,7 +20,16 @@ internal static class WriteGuard
     public const int TicksPerWriteDuringAlarm = 10;
 
     /// <summary>Returns the reason to skip the write on this tick, or null if the write is allowed.</summary>
-    public static SkipReason? GetSkipReason(MemberStatus? status, long tick)
+    public static SkipReason? GetSkipReason(MemberTracker member, ClusterContext cluster, long tick)
+    {
+        // An old sample is ignored, as in the diagnosis, because the quota may have been raised since.
+        var metrics = member.GetMetrics(cluster.MemberMetrics).Summary;
+        var isCurrent = cluster.Time.Now() - metrics?.SampledAt <= MemberMetricsSummary.Lifetime;
+        return GetSkipReason(member.Sample?.Status, isCurrent ? metrics : null, tick);
+    }
+
+    /// <inheritdoc cref="GetSkipReason(MemberTracker, ClusterContext, long)"/>
+    public static SkipReason? GetSkipReason(MemberStatus? status, MemberMetricsSummary? metrics, long tick)
     {
         if (status is null)
         {
@@ -30,6 +41,6 @@ internal static class WriteGuard
             return tick % TicksPerWriteDuringAlarm == 0 ? null : SkipReason.Alarm;
         }
 
-        return status.DbSizeQuota is { } quota && status.DbSize >= quota * QuotaThreshold ? SkipReason.QuotaGuard : null;
+        return status.DbSize >= DatabaseQuota.Find(status, metrics) * QuotaThreshold ? SkipReason.QuotaGuard : null;
     }
 }

@@ -153,5 +153,5 @@ internal static class EtcdReleaseNotes
         new(Version.Parse(from), to is null ? null : Version.Parse(to), kind, description, source);
 }
 
-/// <summary>The display name, release and status of one member.</summary>
-internal sealed record RunningRelease(string Name, Version Release, MemberStatus Status);
+/// <summary>The display name, release and status of one member, and its quota if that is known.</summary>
+internal sealed record RunningRelease(string Name, Version Release, MemberStatus Status, long? Quota = null);

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -20,8 +21,9 @@ internal sealed record RunningReleases(IReadOnlyList<RunningRelease> Members)
            let release = EtcdReleaseNotes.ParseVersion(member.Status.Version)
            where release is not null
            let name = MemberNames.Format(member.Status.MemberId, state.View.MemberList)
+           let quota = state.Probes.Endpoints.Where(e => e.Status?.MemberId == member.Status.MemberId).Min(DatabaseQuota.Find)
            orderby name
-           select new RunningRelease(name, release, member.Status),
+           select new RunningRelease(name, release, member.Status, quota),
     ]);
 
     /// <summary>Formats a group of members: <c>m1 and m2 run etcd 3.5.16</c>.</summary>

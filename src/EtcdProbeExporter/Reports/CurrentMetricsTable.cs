@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Reports;
 

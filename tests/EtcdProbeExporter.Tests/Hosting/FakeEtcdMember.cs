@@ -24,6 +24,7 @@ internal sealed class FakeEtcdMember : IAsyncDisposable
             : request.RequiresLeader && Leader == 0 ? EtcdErrors.NoLeader
             : EtcdErrors.PermissionDenied;
         peer.Handlers["Put"] = _ => PutError is { } error ? error : new PutResponse { Header = CreateHeader() };
+        peer.Handlers["Txn"] = _ => PutError is { } error ? error : new TxnResponse { Header = CreateHeader() };
         peer.Handlers["Range"] = request => IsReadBlocked(request) ? null : new RangeResponse { Header = CreateHeader() };
         peer.Handlers["MemberList"] = _ =>
             new MemberListResponse { Header = CreateHeader(), Members = { MemberList.Select(m => m.ToMember()) } };

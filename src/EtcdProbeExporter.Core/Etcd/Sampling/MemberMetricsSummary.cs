@@ -8,6 +8,9 @@ namespace EtcdProbeExporter.Etcd.Sampling;
 /// </summary>
 internal sealed record MemberMetricsSummary
 {
+    /// <summary>How long the figures of a sample are current. It allows for the longest routine interval and delay.</summary>
+    public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(3);
+
     /// <summary>The time of the latest sample, on the monotonic clock.</summary>
     public Instant SampledAt { get; init; }
 

@@ -44,6 +44,11 @@ internal interface IOptionalProbe
     {
     }
 
+    /// <summary>Is called instead of <see cref="OnClusterPut"/> if the cluster probe's write was a no-op.</summary>
+    void OnClusterNoOp()
+    {
+    }
+
     /// <summary>Removes what the probe created in etcd. It is called after all loops have stopped.</summary>
     Task CleanUpAsync() => Task.CompletedTask;
 }

@@ -11,8 +11,9 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// nothing after it.
 /// </summary>
 /// <remarks>
-/// A scheduled put is periodically replaced by a 4 KiB put that is then read back. It uses a separate connection, because that connection
-/// may hang. If it does not complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
+/// A scheduled put is periodically replaced by a write with a 4 KiB value, followed by a read of such a value. Only the first write stores
+/// its value, so the others add no revision. The probe uses a separate connection, because that connection may hang. If the write does not
+/// complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
 /// <para>
 /// A timeout alone is not evidence, because the put and the read both wait for the disk. The evidence is a pair of identical requests that
 /// the member serves from memory: one follows the large value on its connection, and the other uses the regular connection. HTTP/2 lets the
@@ -27,7 +28,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
-    private readonly ProbeKeyClient _key = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
+    private readonly ProbeKeyClient _key = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize, IsStoredOnce = true };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
     private volatile LargeValueResult? _latest;

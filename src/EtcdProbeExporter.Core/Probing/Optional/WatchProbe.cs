@@ -36,6 +36,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     private readonly Queue<(long Revision, Instant ArrivedAt)> _arrivals = new();
     private long _nextRevision;
     private long _firstRevision; // 0 until it is known.
+    private volatile bool _isPaused;
     private ProbeResult? _streamFailure = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
 
     public void AddLoops(LoopGroup loops) => loops.Add(_errorBoundary, token => endpoint.Connection.RunStreamAsync(WatchAsync, token));
@@ -75,6 +76,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     /// <summary>Expects the event for a cluster put that was acknowledged at <paramref name="revision"/>.</summary>
     public void OnClusterPut(long revision, Instant sentAt)
     {
+        _isPaused = false;
         if (!endpoint.ShouldProbe(ProbeOperation.Watch))
         {
             return;
@@ -100,6 +102,13 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
         {
             RecordResult(sentAt, at, new ProbeResult()); // The default result is a success.
         }
+    }
+
+    /// <summary>Pauses the probe until the next put, because a no-op write produces no event.</summary>
+    public void OnClusterNoOp()
+    {
+        _isPaused = true;
+        _state.MarkNotApplicable();
     }
 
     /// <summary>Fails the expected event if it has not arrived.</summary>
@@ -129,6 +138,9 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
+        // The last event can be months old during a pause. Resuming there would make the member scan every revision since, on each
+        // reconnect (etcd server/storage/mvcc/watchable_store.go, syncWatchers).
+        _nextRevision = _isPaused ? 0 : _nextRevision;
         var opened = await client.WatchAsync(endpoint.Cluster.Keys.Cluster, _nextRevision, _options.Timeout, cancellationToken);
         if (!opened.IsOk)
         {

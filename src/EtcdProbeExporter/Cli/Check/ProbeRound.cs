@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
@@ -8,15 +9,18 @@ namespace EtcdProbeExporter.Cli.Check;
 /// <param name="prober">A prober that is not running.</param>
 internal sealed class ProbeRound(ClusterProber prober)
 {
-    private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxPrerequisiteWait = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Probes every endpoint and the cluster.</summary>
     /// <param name="onEndpointCompleted">Called for each endpoint when its probes have completed.</param>
     public async Task RunAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
         var endpoints = prober.Endpoints;
+        prober.History.Start();
         var statusTasks = endpoints.ToDictionary(e => e, e => ProbeStatusAsync(e, cancellationToken));
-        await WaitForStatusAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
+        await WaitBrieflyAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
+        var historyTask = CheckHistoryAsync(cancellationToken);
+        await WaitBrieflyAsync(historyTask, cancellationToken);
         await Task.WhenAll([.. endpoints.Select(CompleteEndpointAsync), ProbeClusterAsync(cancellationToken)]);
 
         // The cluster probe is outdated if it overlapped an election and the endpoint probes have since succeeded on a retry. It is also
@@ -30,6 +34,11 @@ internal sealed class ProbeRound(ClusterProber prober)
         }
 
         prober.ResultsFrozenAt = prober.Cluster.Pauses.GetUnpausedTime();
+        await historyTask;
+        if (!prober.History.HasQueried)
+        {
+            await CheckHistoryAsync(cancellationToken); // A member that denies Status is identified only by the probes.
+        }
 
         async Task CompleteEndpointAsync(EndpointProber endpoint)
         {
@@ -45,7 +54,7 @@ internal sealed class ProbeRound(ClusterProber prober)
         if (prober.Endpoints.FirstOrDefault(e => e.Endpoint.Address == address) is { } endpoint)
         {
             var statusTask = ProbeStatusAsync(endpoint, cancellationToken);
-            await WaitForStatusAsync(statusTask, cancellationToken);
+            await WaitBrieflyAsync(statusTask, cancellationToken);
             await ProbeDataAsync(endpoint, statusTask, cancellationToken);
             onEndpointCompleted(endpoint.Endpoint.Address);
         }
@@ -112,10 +121,26 @@ internal sealed class ProbeRound(ClusterProber prober)
         await optionalTask;
     }
 
-    // A member's status determines which other requests may be sent to it. The wait is short so that a hung member does not delay the other
-    // probes by a full timeout.
-    private Task<Task> WaitForStatusAsync(Task statusTasks, CancellationToken cancellationToken) =>
-        Task.WhenAny(statusTasks, Task.Delay(MaxStatusWait, prober.Cluster.Time, cancellationToken));
+    /// <summary>Checks the probe history within one probe timeout. Without a result, the round's writes remain no-ops.</summary>
+    private async Task CheckHistoryAsync(CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(prober.Cluster.Probe.Timeout, prober.Cluster.Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        try
+        {
+            await prober.Cluster.CreateErrorBoundary(ExporterComponent.Probe, "history check")
+                .RunAsync(prober.History.CheckAsync, linked.Token);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The round's own reads report a cluster that is this slow.
+        }
+    }
+
+    // A member's status and the probe history determine which other requests may be sent. The wait is short so that a hung member does not
+    // delay the other probes by a full timeout.
+    private Task<Task> WaitBrieflyAsync(Task prerequisite, CancellationToken cancellationToken) =>
+        Task.WhenAny(prerequisite, Task.Delay(MaxPrerequisiteWait, prober.Cluster.Time, cancellationToken));
 
     /// <summary>
     /// Runs the cluster probe. Operations that succeed are repeated, starting with the next endpoint, so that the reported latency excludes

@@ -167,11 +167,11 @@ internal static class UpgradeHealth
                 $"the database of {JoinNames(fragmented)} is mostly free space. Defragment it so that it is faster to save and load");
         }
 
-        Severity? EvaluateQuota(RunningRelease member) => thresholds.EvaluateQuota(member.Status.DbSize, member.Status.DbSizeQuota ?? 0);
+        Severity? EvaluateQuota(RunningRelease member) => thresholds.EvaluateQuota(member.Status.DbSize, member.Quota ?? 0);
     }
 
     private static double GetQuotaUsage(RunningRelease member) =>
-        member.Status.DbSizeQuota is > 0 and var quota ? (double)member.Status.DbSize / quota : 0;
+        member.Quota is > 0 and var quota ? (double)member.Status.DbSize / quota : 0;
 
     private static string JoinNames(IEnumerable<RunningRelease> members) => DisplayFormat.JoinNames([.. members.Select(m => m.Name)]);
 

@@ -56,7 +56,7 @@ internal static class ProbeSettings
 
     public static readonly Setting LargeValueEvery = Group.Add(
         "probe.large_value_every", ValueParsers.Number.Between(0, 10000),
-        "Write a 4 KiB value on every Nth put, at most once a minute, to detect network paths that drop large packets. 0 disables this.",
+        "Send a 4 KiB value with every Nth write, at most once a minute, to detect network paths that drop large packets. 0 disables this.",
         probe => probe.LargeValueEvery, (probe, every) => probe with { LargeValueEvery = every });
 
     public static readonly Setting WatchLoadPrefix = Group.Add(

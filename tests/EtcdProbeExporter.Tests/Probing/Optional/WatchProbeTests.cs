@@ -55,6 +55,22 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Paused_watch_drops_its_result_and_reopens_at_the_current_revision()
+    {
+        SendResponse(created: true, revision: 40);
+        SendResponse(created: false, revision: 41, @event: 41);
+        Expect(41);
+        await Condition.EventuallyAsync(() => GetSnapshot().Last is not null, "event 41 has been read");
+
+        _probe.OnClusterNoOp();
+        _ = _probe.WatchAsync(_peer.Client, _stop.Token);
+
+        GetSnapshot().Last.Should().BeNull();
+        await Condition.EventuallyAsync(() => _peer.Requests.Count == 2, "the watch has been reopened");
+        WatchRequest.Parser.ParseFrom(_peer.Requests[1].Message).CreateRequest.StartRevision.Should().Be(0);
+    }
+
+    [Fact]
     public async Task Stopped_probe_leaves_no_event_in_flight()
     {
         Expect(41);

@@ -1,6 +1,7 @@
-using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Probing;
 
 /// <summary>Finds a member's backend quota, and what uses it.</summary>
 internal static class DatabaseQuota
@@ -11,8 +12,11 @@ internal static class DatabaseQuota
     /// Returns the quota in bytes, or null if it is unknown. Status includes it since etcd 3.6. On earlier releases, it comes from the
     /// member's metrics.
     /// </summary>
-    public static long? Find(EndpointSnapshot probes) => probes.Status?.DbSizeQuota ?? probes.Metrics?.QuotaBytes
-        ?? (probes.Storage?.Samples is [.., var latest] ? latest.QuotaBytes : null);
+    public static long? Find(MemberStatus? status, MemberMetricsSummary? metrics) => status?.DbSizeQuota ?? metrics?.QuotaBytes;
+
+    /// <inheritdoc cref="Find(MemberStatus, MemberMetricsSummary)"/>
+    public static long? Find(EndpointSnapshot probes) =>
+        Find(probes.Status, probes.Metrics) ?? (probes.Storage?.Samples is [.., var latest] ? latest.QuotaBytes : null);
 
     /// <summary>
     /// Describes the history if old revisions far outnumber the keys and fill the file; otherwise returns null. Each revision that has not
