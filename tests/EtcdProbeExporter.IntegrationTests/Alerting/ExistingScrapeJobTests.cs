@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Harness.Alerting;
+using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Alerting;
+
+/// <summary>Follows the README on a Prometheus server that already scrapes etcd.</summary>
+public sealed class ExistingScrapeJobTests : IDisposable
+{
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
+
+    private readonly DirectoryInfo _rules = Directory.CreateTempSubdirectory("etcd-probe-rules-");
+
+    public void Dispose() => _rules.Delete(recursive: true);
+
+    [AlertingFact]
+    public async Task Each_member_counts_once_and_a_slow_disk_pages()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "9s");
+        var section = (await File.ReadAllTextAsync(Path.Combine(Repository.Root, "README.md"))).Split("## Connect Prometheus")[1];
+        var readme = Regex.Match(section, "```yaml\n(.*?)```", RegexOptions.Singleline).Groups[1].Value
+            .Replace("exporter:10379", $"127.0.0.1:{exporter.Port}", StringComparison.Ordinal)
+            .Replace("15s", "1s", StringComparison.Ordinal)
+            .Replace("rules/*.rules.yml", $"'{AcceleratedRules.Write(_rules.FullName)}'", StringComparison.Ordinal);
+        await using var prometheus = await PrometheusProcess.StartAsync($$"""
+            global: { scrape_interval: 1s, evaluation_interval: 1s }
+            {{readme}}
+              - job_name: etcd
+                static_configs: [{ targets: ['{{string.Join("', '", etcd.Members.Select(m => m.Endpoint))}}'] }]
+            """);
+        await Condition.EventuallyAsync(
+            () => prometheus.QueryAsync("count_over_time(etcd_server_has_leader[1m]) > 5 and on () etcd_probe_cluster_writable"),
+            members => members.Count >= 3,
+            WaitTimeout,
+            "Prometheus scrapes the members and the exporter");
+
+        var slow = await etcd.GetFollowerAsync();
+        await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));
+
+        foreach (var alert in (string[])["EtcdWalFsyncSlow", "EtcdBackendCommitSlow"])
+        {
+            var query = $"last_over_time(ALERTS{{alertname='{alert}',alertstate='firing',severity='critical'}}[5m])";
+            await Condition.EventuallyAsync(
+                () => prometheus.QueryLabelValuesAsync(query, "instance"),
+                instances => instances.Contains(slow.Endpoint),
+                WaitTimeout,
+                $"{alert} fires");
+            (await prometheus.QueryAsync($"{query} and on (instance) up{{instance='{slow.Endpoint}'}}")).Should().ContainSingle();
+        }
+
+        (await prometheus.QueryAsync("last_over_time(etcd_server_has_leader[5m])")).Should().HaveCount(3);
+        (await prometheus.QueryAsync("last_over_time(ALERTS{alertname='EtcdProbeWatchdog'}[5m])")).Should().NotBeEmpty();
+    }
+}
