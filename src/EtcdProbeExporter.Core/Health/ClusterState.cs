@@ -55,6 +55,9 @@ internal sealed record ClusterState(
     /// <summary>The errors that currently make the credential files unusable. See <see cref="ClusterCredentials.Errors"/>.</summary>
     public IReadOnlyList<string> CredentialErrors { get; init; } = [];
 
+    /// <summary>The access that the probes need, for the advice after a denied request.</summary>
+    public ProbeAccess Access { get; init; } = ProbeAccess.Default;
+
     /// <summary>The fraction of the last few minutes, from 0 to 1, for which the exporter's CPU limit throttled it.</summary>
     public double ThrottledRatio { get; init; }
 
@@ -62,6 +65,12 @@ internal sealed record ClusterState(
     /// The number of members that are not probed because the member list exceeds <see cref="MemberDiscovery.MaxDiscoveredEndpoints"/>.
     /// </summary>
     public int MembersOverDiscoveryLimit { get; init; }
+
+    /// <summary>Whether endpoints are discovered from the member list.</summary>
+    public bool UsesDiscovery { get; init; }
+
+    /// <inheritdoc cref="MemberDiscovery.FindProblem"/>
+    public string? DiscoveryProblem { get; init; }
 
     /// <summary>Whether the state is the result of a one-off check, whose endpoints no alert sees.</summary>
     public bool IsSingleCheck { get; init; }

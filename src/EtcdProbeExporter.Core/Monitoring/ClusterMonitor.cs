@@ -194,9 +194,13 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     {
         var now = _time.Now();
         var endpoints = probes.Endpoints.Select(endpoint => _clusterProbes.Aggregate(Sampler.Attach(endpoint, now), (e, p) => p.Attach(e)));
-        var state = _evaluator.Evaluate(probes with { Endpoints = [.. endpoints] }, now) with
+        var evaluated = _evaluator.Evaluate(probes with { Endpoints = [.. endpoints] }, now);
+        var state = evaluated with
         {
+            UsesDiscovery = _discovery is not null,
+            DiscoveryProblem = _discovery?.FindProblem(evaluated.View, probes.Endpoints),
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
+            Access = ProbeAccess.Create(Cluster.Configuration, Cluster.Credentials.Tls.CommonName),
             CredentialErrors = Cluster.Credentials.Errors,
             ThrottledRatio = Cluster.Pauses.Throttling.GetThrottledFraction(),
         };

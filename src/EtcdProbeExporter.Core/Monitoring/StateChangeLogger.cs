@@ -17,6 +17,7 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
     private readonly HashSet<string> _warnedLoopbackEndpoints = [];
     private ulong? _leader;
     private bool _isOverDiscoveryLimit;
+    private bool _hasDiscoveryProblem;
 
     public void Write(ClusterState state)
     {
@@ -35,6 +36,12 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
             Log.ConsistencyViolated(_healthLogger, cluster, violation.Kind.Label(), violation.Description);
         }
 
+        if (state.DiscoveryProblem is { } problem && !_hasDiscoveryProblem)
+        {
+            Log.DiscoveryIncomplete(_discoveryLogger, cluster, problem);
+        }
+
+        _hasDiscoveryProblem = state.DiscoveryProblem is not null;
         LogSplitBrainChange(state.SplitBrain);
         LogLeaderChange(state);
         foreach (var endpoint in state.Probes.Endpoints)
@@ -152,5 +159,8 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
 
         [LoggerMessage(121, LogLevel.Warning, "discovery limit reached; some members are not probed")]
         public static partial void DiscoveryLimitReached(ILogger logger, string cluster, int most, int left);
+
+        [LoggerMessage(125, LogLevel.Warning, "discovery cannot probe every member")]
+        public static partial void DiscoveryIncomplete(ILogger logger, string cluster, string what);
     }
 }

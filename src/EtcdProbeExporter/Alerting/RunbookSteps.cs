@@ -37,7 +37,7 @@ internal sealed partial class RunbookSteps
     public static RunbookSteps FromYaml(YamlMappingNode steps) =>
         new([.. steps.Select(step => new RunbookStep(step.Key.ToString().Split(", "), step.Value.ToString()))]);
 
-    [GeneratedRegex(@"\{(endpoint|member|node|cluster)\}")]
+    [GeneratedRegex(@"\{(endpoint|member|node|cluster|permission|command)\}")]
     private static partial Regex PlaceholderRegex();
 
     /// <summary>Matches <c>{node}</c> as well as <c>node {node}</c>, and likewise for the other placeholders.</summary>

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Runbooks;
 namespace EtcdProbeExporter.Cli;
 
 /// <summary>The <c>runbook</c> subcommand, which prints a runbook with a cluster's addresses filled in, or lists all runbooks.</summary>
-internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint, Exporter, HttpConfigFile)
+internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint, Exporter, HttpConfigFile, KeyPrefix)
 {
     private static readonly CommandFlag<string?> Cluster = new(
         "--cluster", ValueParsers.Text("name"), "cluster to use if the configuration file or the exporter has more than one");
@@ -20,6 +20,9 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
 
     private static readonly CommandFlag<string?> HttpConfigFile = new(
         "--http.config.file", ValueParsers.File, "HTTP client configuration for --exporter (basic_auth, tls_config), as in promtool");
+
+    private static readonly CommandFlag<string?> KeyPrefix = new(
+        RunbookCommandLine.KeyPrefixFlag, ValueParsers.Text("prefix"), "the exporter's probe.key_prefix, without a configuration file");
 
     public override bool HasPositionalArgument => true;
 
@@ -56,8 +59,10 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
 
         var resolver = new RunbookContextResolver(
             context, context.ReadFlag(Cluster), context.ReadFlag(Endpoint), context.ReadFlag(Exporter), context.ReadFlag(HttpConfigFile));
+        var keyPrefix = context.ReadFlag(KeyPrefix);
         var runbookContext = name is null || context.Errors.HasErrors
             ? new RunbookContext() : await resolver.ResolveAsync(name, cancellationToken);
+        runbookContext = runbookContext with { KeyPrefix = keyPrefix ?? runbookContext.KeyPrefix };
         return context.Errors.HasErrors ? context.ReportErrors()
             : context.WriteResult(name is null ? RunbookTextFormatter.FormatIndex()
             : RunbookTextFormatter.Format(Runbook.Find(name)!, new RunbookSubstitutions(runbookContext), context.Environment.OutputWidth));

@@ -23,7 +23,7 @@ internal sealed class RunbookContextResolver(
     /// <summary>The certificate settings. These are local paths, so they apply even if the endpoints come from an exporter.</summary>
     private static readonly Setting[] CertificateSettings = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
 
-    /// <summary>The settings that are not loaded. They are never printed, and etcdctl can prompt for the password.</summary>
+    /// <summary>The settings that are not loaded. Either may hold the password, for which etcdctl can prompt.</summary>
     private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
 
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
@@ -86,10 +86,15 @@ internal sealed class RunbookContextResolver(
             .Select(cluster => WithUser(hasEndpoints ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
     }
 
-    private ClusterConfiguration WithUser(ClusterConfiguration cluster) =>
-        cluster.Auth is null && IsSet(AuthSettings.Username) ? cluster with { Auth = new AuthConfiguration { Username = "" } } : cluster;
+    // As in etcdctl, a password may follow the name after a colon.
+    private ClusterConfiguration WithUser(ClusterConfiguration cluster) => cluster.Auth is null && IsSet(AuthSettings.Username)
+        ? cluster with { Auth = new AuthConfiguration { Username = GetValues(AuthSettings.Username).First().Split(':')[0] } }
+        : cluster;
 
-    private bool IsSet(Setting setting) => CommandLineSettings.GetValues(setting, context.Flags, context.Environment.GetVariable).Any();
+    private bool IsSet(Setting setting) => GetValues(setting).Any();
+
+    private IEnumerable<string> GetValues(Setting setting) =>
+        CommandLineSettings.GetValues(setting, context.Flags, context.Environment.GetVariable).Select(value => value.Text);
 
     /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
     private async Task<RunbookContext?> FetchFromExporterAsync(

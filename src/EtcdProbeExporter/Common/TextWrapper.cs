@@ -11,6 +11,12 @@ internal static class TextWrapper
     public static string Wrap(string sentence, int startColumn, string indent, int width) =>
         Wrap(sentence.Split(' '), startColumn, indent, width);
 
+    /// <summary>Wraps text that may end with a shell command. The command gets one line of its own, so that it can be pasted.</summary>
+    public static string WrapBeforeCommand(string text, string? command, int startColumn, string indent, int width) =>
+        command is not null && text.EndsWith(command, StringComparison.Ordinal)
+            ? $"{Wrap(text[..^command.Length].TrimEnd(), startColumn, indent, width)}{indent}  {command}\n"
+            : Wrap(text, startColumn, indent, width);
+
     /// <summary>Wraps a sequence of words. A word is never split, even if it contains spaces.</summary>
     public static string Wrap(IEnumerable<string> words, int startColumn, string indent, int width)
     {

@@ -220,6 +220,11 @@ internal static class ClusterFindings
             yield return Create($"learners that are not probed: {FormatNames(mismatch.LearnerNotProbed)}");
         }
 
+        if (state.DiscoveryProblem is { } problem)
+        {
+            yield return CreateNote(AlertCatalog.MemberListMismatch, "discovery cannot probe every member") with { Evidence = problem };
+        }
+
         Finding Create(string text) => CreateNote(AlertCatalog.MemberListMismatch, text) with { AlertsIfLasting = !state.IsSingleCheck };
     }
 

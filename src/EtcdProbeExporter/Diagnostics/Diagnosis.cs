@@ -18,6 +18,12 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// </summary>
     public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, AlertsIfLasting: false });
 
+    /// <summary>Whether the cluster probe fails only because of the exporter's own user or configuration.</summary>
+    public bool IsExporterMisconfigured => Findings.Any(f => f.Cause?.IsMisconfiguration == true);
+
+    /// <summary>Whether clients can write, or null if that is unknown. A misconfigured exporter's failures say nothing about it.</summary>
+    public bool? IsWritable => State.Probes.IsWritable == false && IsExporterMisconfigured ? null : State.Probes.IsWritable;
+
     /// <summary>The finding that <see cref="FirstStep"/> addresses, or null if there is no step.</summary>
     public Finding? MostUrgent { get; init; }
 
@@ -52,7 +58,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var (ages, observed) = memory.Ages.Update(state, found);
         var gate = DisruptionGate.Evaluate(memory, state, observed);
         var (degradation, explained) = memory.Degradation.Update(state, observed, memory);
-        var findings = explained
+        var findings = MisconfigurationFinding.Apply(state, explained)
             .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate) })
             .OrderBy(f => f.Level).ThenByDescending(f => f.IsAboutData)
             .ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.

@@ -29,7 +29,12 @@ internal static class DiagnosisMetrics
             ["diagnosis", "alert", "subject"],
             diagnosis => AlertDiagnosis.Create(diagnosis) is { } alert
                 ? ExplainedAlerts.Find(diagnosis).Select(explained => new Sample(1, alert.Text, explained.Alert, explained.Subject))
-                : []);
+                : [])
+        .Gauge(
+            "etcd_probe_cluster_exporter_misconfigured",
+            "1 while reads or writes fail on all endpoints only because of the exporter's own user or configuration, and 0 otherwise. "
+                + "It is 0 whenever the exporter also sees a fault in etcd.",
+            diagnosis => diagnosis.IsExporterMisconfigured ? 1 : 0);
 
     // The source is the most severe fault of the endpoint.
     private static readonly MetricTable<Finding?> Endpoint = new MetricTable<Finding?>(Label.Cluster, Label.Endpoint)

@@ -2,7 +2,6 @@ using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
-using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
@@ -169,10 +168,15 @@ internal static class DisplayFormat
     };
 
     /// <summary>Summarizes the cluster in one line: whether it is writable, its leader and its failure tolerance.</summary>
-    public static string FormatClusterSummary(ClusterState state)
+    public static string FormatClusterSummary(Diagnosis diagnosis)
     {
-        var view = state.View;
-        var writable = state.Probes.IsWritable switch { true => "writable", false => "NOT WRITABLE", null => "writes not probed" };
+        var (state, view) = (diagnosis.State, diagnosis.State.View);
+        var writable = diagnosis.IsWritable switch
+        {
+            true => "writable",
+            false => "NOT WRITABLE",
+            null => state.Probes.GetClusterFailure(ProbeOperation.Put) is null ? "writes not probed" : "writability unknown",
+        };
         if (!state.Probes.HasMembers)
         {
             return $"{writable}, member status unknown (probed only through {string.Join(" and ", state.Probes.Endpoints.Select(e => GetPluralName(e.Kind)).Distinct())})";

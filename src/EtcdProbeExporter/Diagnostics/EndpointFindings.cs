@@ -68,7 +68,10 @@ internal static class EndpointFindings
             if (endpoint.State != EndpointState.ApplyStalled || !StallMessages.IsApplyStalledOnAllVoters(state))
             {
                 var (summary, evidence) = Describe(cause, endpoint, state);
-                yield return Finding.CreateFault(cause, label, summary, evidence);
+                yield return Finding.CreateFault(cause, label, summary, evidence) with
+                {
+                    StepTemplate = cause.State == EndpointState.Unauthorized ? PermissionGrant.FindStepTemplate(probes.Operations) : null,
+                };
             }
         }
         else if (endpoint.State == EndpointState.Learner)

@@ -25,6 +25,9 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     public string Node { get; private init; } = "";
 
+    /// <summary>The shell command with which <see cref="Text"/> ends, or null. Views must not wrap it.</summary>
+    public string? Command { get; private init; }
+
     /// <summary>The runbook to which <see cref="Text"/> refers, or null if it refers to none.</summary>
     public string? Runbook { get; private init; }
 
@@ -45,6 +48,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
         var template = denial is { } reason ? DescribeDeniedStep(cause, reason) : finding.StepTemplate ?? cause.StepTemplate;
+        var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
         {
             Action = denial is null ? cause.Action : RemediationAction.Investigate,
@@ -52,6 +56,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             Endpoint = endpoint?.Label,
             Member = member,
             Node = node,
+            Command = command,
             Runbook = denial is null ? cause.StepRunbook : null,
             EndpointOrder = cause.Target == RemediationTarget.DatabaseSpace ? GetEndpointsLeaderLast(state) : [],
         };
@@ -59,6 +64,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
         string ResolvePlaceholder(string name) => name switch
         {
             "cluster" => state.Probes.Name,
+            "permission" => PermissionGrant.Describe(state.Access),
+            "command" => command!,
             "member" when cause.FormatMembers is { } format => format(state.View),
             _ when endpoint is null => $"that {name}",
             "member" when member.Length > 0 => member,

@@ -92,10 +92,16 @@ internal static class IncidentHeadline
     private static string[] DescribeImpact(Incident incident, bool isOngoing, Func<double, string> lasting)
     {
         var (cost, cause) = (incident.Cost, incident.Cause.Definition);
+        var unknown = $"It is not known whether clients {(isOngoing ? "can" : "could")} write";
+        if (cause.IsExporterSide && incident.Faults.Any(f => f.Definition.IsMisconfiguration && (!isOngoing || f.Until is null)))
+        {
+            return cause.IsMisconfiguration ? [unknown]
+                : [$"The problem {(isOngoing ? "is" : "was")} the exporter's own user or configuration", unknown];
+        }
+
         if (cost.NotWritableSeconds is not { } seconds)
         {
-            return cause.IsExporterSide ? [$"It is not known whether clients {(isOngoing ? "can" : "could")} write"]
-                : [isOngoing ? "Writes are not probed" : "Writes were not probed"];
+            return cause.IsExporterSide ? [unknown] : [isOngoing ? "Writes are not probed" : "Writes were not probed"];
         }
 
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.

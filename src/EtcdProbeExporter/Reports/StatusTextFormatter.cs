@@ -33,7 +33,7 @@ internal static class StatusTextFormatter
         if (report.Diagnosis.FirstStep is { } step)
         {
             text.Append("  ").Append(Colorize(Bold, "first step:", useColor)).Append(' ')
-                .Append(TextWrapper.Wrap(step.Text, "  first step: ".Length, "  ", width));
+                .Append(TextWrapper.WrapBeforeCommand(step.Text, step.Command, "  first step: ".Length, "  ", width));
         }
 
         if (report.Diagnosis.FirstStep is not null || incident is not null || report.Headline is not null
@@ -42,7 +42,7 @@ internal static class StatusTextFormatter
             text.Append("  ");
             var since = incident is null ? ""
                 : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {DisplayFormat.FormatDuration(TimeSpan.FromSeconds(incident.DurationSeconds))}; now ";
-            text.Append(TextWrapper.Wrap(since + DisplayFormat.FormatClusterSummary(state), 2, "  ", width));
+            text.Append(TextWrapper.Wrap(since + DisplayFormat.FormatClusterSummary(report.Diagnosis), 2, "  ", width));
         }
 
         text.Append('\n');
@@ -95,7 +95,7 @@ internal static class StatusTextFormatter
         (incident?.Sentence ?? report.Headline) is { } sentence ? StatusWording.LeadWithDataEvidence(sentence, report.Diagnosis)
             : report.Diagnosis.MostUrgent is { } urgent ? $"{(urgent.Cause!.IsDegradation ? urgent.Summary : urgent.Text)}."
             : StatusWording.FindNotice(report.Diagnosis) is { } notice ? $"{notice.Summary}."
-            : DisplayFormat.FormatClusterSummary(report.State);
+            : DisplayFormat.FormatClusterSummary(report.Diagnosis);
 
     private static void WriteFindings(
         StringBuilder text, Diagnosis diagnosis, bool useColor, int width, ClusterConfiguration? cluster)
@@ -122,7 +122,7 @@ internal static class StatusTextFormatter
             if (step.Length > 0)
             {
                 text.Append(Indent).Append(Colorize(Bold, "then:", useColor)).Append(' ')
-                    .Append(TextWrapper.Wrap(step, Indent.Length + "then: ".Length, Indent, width));
+                    .Append(TextWrapper.WrapBeforeCommand(step, finding.Step?.Command, Indent.Length + "then: ".Length, Indent, width));
             }
 
             foreach (var consequence in consequences)

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Runbooks;
@@ -11,6 +12,8 @@ namespace EtcdProbeExporter.Runbooks;
 /// </summary>
 internal static class RunbookCommandLine
 {
+    public const string KeyPrefixFlag = "--key-prefix";
+
     /// <param name="state">The state of the same cluster, which also includes discovered endpoints.</param>
     public static string Build(Finding finding, ClusterState state, ClusterConfiguration cluster)
     {
@@ -26,6 +29,7 @@ internal static class RunbookCommandLine
             (TlsSettings.CertFile.Flag!, tls.CertFile),
             (TlsSettings.KeyFile.Flag!, tls.KeyFile),
             (AuthSettings.Username.Flag!, cluster.Auth?.Username),
+            (KeyPrefixFlag, cluster.Probe.KeyPrefix == ProbeAccess.Default.KeyPrefix ? null : cluster.Probe.KeyPrefix),
             ("--endpoint", finding.Endpoint),
         ];
         var arguments = flags.Select(flag => (flag.Flag, Value: flag.Value is null ? null : RunbookSubstitutions.ShellQuote(flag.Value)))

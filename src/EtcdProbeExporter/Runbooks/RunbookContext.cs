@@ -55,6 +55,12 @@ internal sealed record RunbookContext
     /// <summary>Whether the cluster requires authentication.</summary>
     public bool HasUsers { get; init; }
 
+    /// <summary>The name of the exporter's etcd user, or null if it is unknown.</summary>
+    public string? User { get; init; }
+
+    /// <summary>The prefix of the probe keys, or null if it is unknown.</summary>
+    public string? KeyPrefix { get; init; }
+
     /// <summary>The URL at which the reader can reach the exporter, or null if there is none.</summary>
     public string? Exporter { get; init; }
 
@@ -63,6 +69,9 @@ internal sealed record RunbookContext
 
     /// <summary>The first step for the problem in <see cref="Wrong"/>.</summary>
     public string? DoNow { get; init; }
+
+    /// <summary>The shell command with which <see cref="DoNow"/> ends, or null.</summary>
+    public string? DoNowCommand { get; init; }
 
     /// <summary>
     /// A notice that the alert may already be resolved, or the finding that suggests otherwise. Null if there is a problem that requires
@@ -79,6 +88,8 @@ internal sealed record RunbookContext
         {
             Cluster = cluster.Name.Length > 0 ? cluster.Name : null,
             Endpoints = [.. cluster.Endpoints.Select(FormatAddress)],
+            User = cluster.Auth?.Username,
+            KeyPrefix = cluster.Probe.KeyPrefix == ProbeAccess.Default.KeyPrefix ? null : cluster.Probe.KeyPrefix, // Flags cannot set it.
             One = cluster.Endpoints.Select(FormatAddress).FirstOrDefault(),
             Concerned = endpoint is null ? null : new RunbookEndpoint
             {
@@ -107,6 +118,8 @@ internal sealed record RunbookContext
         {
             Cluster = state.Name,
             Endpoints = [.. state.Endpoints.Select(e => FormatAddress(e.Probes.Address))],
+            User = state.Access.User,
+            KeyPrefix = state.Access.KeyPrefix,
             One = state.Endpoints.Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
                 .OrderByDescending(e => e.IsHealthy).ThenByDescending(e => e.Probes.Status!.RaftIndex)
                 .Select(e => FormatAddress(e.Probes.Address)).FirstOrDefault(),

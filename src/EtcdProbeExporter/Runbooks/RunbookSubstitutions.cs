@@ -41,6 +41,8 @@ internal sealed partial class RunbookSubstitutions
         Context = context;
         SetPlaceholder("cluster", context.Cluster);
         SetVariable(EndpointsVariable, context.Endpoints.Count > 0 ? string.Join(',', context.Endpoints) : null);
+        SetVariable("PROBE_USER", context.User is { Length: > 0 } user ? user : null);
+        SetVariable("KEY_PREFIX", context.KeyPrefix);
         SetVariable("ONE", context.One);
         SetVariable("INITIAL_CLUSTER", context.InitialCluster);
         SetVariable(
@@ -187,11 +189,11 @@ internal sealed partial class RunbookSubstitutions
     private static partial Regex PlaceholderPhraseRegex();
 
     /// <summary>Matches the example addresses and names that the reader must replace.</summary>
-    [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b")]
+    [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b|^prober$")]
     private static partial Regex ExampleValueRegex();
 
     /// <summary>Matches references to variables whose example values are not usable defaults.</summary>
-    [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|MEMBER|NIC|NODE|ONE|PEER)\b")]
+    [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|KEY_PREFIX|MEMBER|NIC|NODE|ONE|PEER|PROBE_USER)\b")]
     private static partial Regex RequiredVariableRegex();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,@%+=-]+\z")]

@@ -46,7 +46,7 @@ internal sealed class RunbookTextFormatter
         if (_runbook.GetFirstStep(_values) is { } step)
         {
             _text.Append('\n').Append(RunbookSteps.SectionTitle).Append('\n');
-            AppendText(step, "  ");
+            AppendText(step, "  ", context.DoNowCommand);
         }
 
         var followsHeading = false;
@@ -133,10 +133,10 @@ internal sealed class RunbookTextFormatter
     }
 
     /// <summary>Wraps plain text. Control characters in a name could otherwise forge a line or send escape sequences.</summary>
-    private void AppendText(string text, string prefix)
+    private void AppendText(string text, string prefix, string? command = null)
     {
         var printable = string.Concat(text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? '\ufffd' : c));
-        _text.Append(prefix).Append(
-            TextWrapper.Wrap(printable, prefix.Length, new string(' ', prefix.Length), _width).Replace(NonBreakingSpace, ' '));
+        var wrapped = TextWrapper.WrapBeforeCommand(printable, command, prefix.Length, new string(' ', prefix.Length), _width);
+        _text.Append(prefix).Append(wrapped.Replace(NonBreakingSpace, ' '));
     }
 }

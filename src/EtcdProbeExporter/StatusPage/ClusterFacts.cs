@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
@@ -10,18 +11,18 @@ internal static class ClusterFacts
 {
     private const string Unknown = "Unknown";
 
-    public static IReadOnlyList<LabeledValue> Create(ClusterState state) =>
+    public static IReadOnlyList<LabeledValue> Create(Diagnosis diagnosis) =>
     [
-        state.Probes.IsWritable switch
+        diagnosis.IsWritable switch
         {
             true => new LabeledValue("Writable", "Yes", Severity.Info),
             false => new LabeledValue("Writable", "No", Severity.Critical),
             null => new LabeledValue("Writable", Unknown),
         },
-        CreateLeader(state),
-        new LabeledValue("Term", state.Term?.ToString() ?? Unknown),
-        CreateFailureTolerance(state.View),
-        CreateSplitBrain(state),
+        CreateLeader(diagnosis.State),
+        new LabeledValue("Term", diagnosis.State.Term?.ToString() ?? Unknown),
+        CreateFailureTolerance(diagnosis.State.View),
+        CreateSplitBrain(diagnosis.State),
     ];
 
     private static LabeledValue CreateLeader(ClusterState state)

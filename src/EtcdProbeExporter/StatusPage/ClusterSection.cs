@@ -19,7 +19,7 @@ internal static class ClusterSection
     {
         html.Add($"<section class=\"cluster\">\n<h2>{report.Name} <span class=\"badge {GetCssClass(report.Diagnosis)}\">");
         html.Add($"{GetStatusLabel(report.Diagnosis)}</span></h2>\n");
-        LabeledValue.WriteList(html, "facts", ClusterFacts.Create(report.State));
+        LabeledValue.WriteList(html, "facts", ClusterFacts.Create(report.Diagnosis));
         WriteFirstStep(html, report);
         if (report.Diagnosis.Changes is { } changes)
         {
@@ -61,7 +61,12 @@ internal static class ClusterSection
         html.Add($"<p class=\"sentence\">{StatusWording.GetProblem(report)}</p>\n");
         if (diagnosis.FirstStep is { } step)
         {
-            html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text}</p>\n");
+            html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text[..^(step.Command?.Length ?? 0)]}</p>\n");
+            if (step.Command is { } command)
+            {
+                html.Add($"<pre>{command}</pre>\n");
+            }
+
             if (step.Runbook is { } runbook)
             {
                 var path = RunbookLink.GetPath(runbook, report.Name, step.Endpoint);

@@ -111,7 +111,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
     {
         html.AddLiteral("<details class=\"cluster\" data-key=\"healthy\"").AddLiteral(isExpanded ? " open" : "");
         html.Add($"><summary>Healthy: {clusters.Count}</summary>\n<table>\n<thead><tr><th>Cluster</th>");
-        foreach (var fact in ClusterFacts.Create(clusters[0].State))
+        foreach (var fact in ClusterFacts.Create(clusters[0].Diagnosis))
         {
             html.Add($"<th>{fact.Label}</th>");
         }
@@ -120,7 +120,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
         foreach (var cluster in clusters)
         {
             html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
-            foreach (var fact in ClusterFacts.Create(cluster.State))
+            foreach (var fact in ClusterFacts.Create(cluster.Diagnosis))
             {
                 html.Add($"<td data-of=\"{fact.Label}\">{fact.Value}</td>");
             }

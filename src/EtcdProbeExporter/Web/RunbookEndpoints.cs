@@ -101,6 +101,7 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
         {
             Wrong = finding?.Text,
             DoNow = finding?.StepText,
+            DoNowCommand = finding?.Step?.Command,
         };
     }
 

@@ -33,7 +33,7 @@ internal static class ServiceDiscovery
     /// <summary>Returns one endpoint per member, so that no member is scraped twice. Members of other clusters are excluded.</summary>
     private static IEnumerable<EndpointSnapshot> GetMemberEndpoints(ClusterState state)
     {
-        var excluded = state.View.Mismatch.DuplicateMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
+        var excluded = state.View.Mismatch.RepeatedMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
         return state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label));
     }
 

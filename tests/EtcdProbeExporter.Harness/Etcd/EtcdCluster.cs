@@ -32,8 +32,10 @@ internal sealed class EtcdCluster : IAsyncDisposable
     /// <param name="arguments">Additional arguments for every member.</param>
     /// <param name="scheme">The client URL scheme, http or https. For https, the arguments must specify the certificates.</param>
     /// <param name="release">The name of the release, or null for the release under test.</param>
+    /// <param name="advertise">Maps a member's client URL to the URLs that it advertises. By default, it advertises that URL.</param>
     public static async Task<EtcdCluster> StartAsync(
-        int members = 3, IReadOnlyList<string>? arguments = null, string scheme = "http", string? release = null)
+        int members = 3, IReadOnlyList<string>? arguments = null, string scheme = "http", string? release = null,
+        Func<string, string>? advertise = null)
     {
         var data = TestDataDirectory.Create().FullName;
         var cluster = new EtcdCluster(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), data);
@@ -47,7 +49,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
             cluster._members.Add(new EtcdMember(cluster.Release, $"m{i}", ports[i].Client, ports[i].Peer, Path.Combine(data, $"m{i}"),
             [
                 "--name", $"m{i}", "--data-dir", Path.Combine(data, $"m{i}"),
-                "--listen-client-urls", client, "--advertise-client-urls", client,
+                "--listen-client-urls", client, "--advertise-client-urls", advertise?.Invoke(client) ?? client,
                 "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
                 "--initial-cluster", peers, "--initial-cluster-state", "new", "--initial-cluster-token", Path.GetFileName(data),
                 "--logger", "zap", "--log-outputs", "stderr",

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Membership;
@@ -54,6 +55,55 @@ public sealed class DiscoveryTests
 
         scrape.ClusterMetric("failure_tolerance").Should().BeNull("the health of the other members is unknown");
         scrape.ClusterMetric("has_leader").Should().Be(1);
+    }
+
+    /// <summary>Bitnami's members advertise their Service. The load balancer first keeps to one member, and then moves on.</summary>
+    [EtcdTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Members_are_discovered_through_a_load_balancer(bool isAdvertised)
+    {
+        await using var balancer = new TcpRelay(RelayMode.Forward);
+        await using var etcd = await EtcdCluster.StartAsync(advertise: own => isAdvertised ? $"{own},http://{balancer.Endpoint}" : own);
+        balancer.TargetPort = etcd.Members[0].ClientPort;
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", balancer.Endpoint, "--discover", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+
+        var expected = etcd.Members.Skip(isAdvertised ? 0 : 1).ToList();
+        await exporter.EventuallyAsync(s => IsComplete(s, expected), "every member is probed", 40);
+        (await exporter.GetPageAsync("/sd/etcd")).Split("\"targets\"").Should().HaveCount(1 + 3, "each member is scraped once");
+
+        balancer.TargetPort = etcd.Members[1].ClientPort;
+        await balancer.SetModeAsync(RelayMode.Forward);
+        await exporter.EventuallyAsync(
+            s => s.Text.Value("etcd_probe_endpoint_info", ("etcd_endpoint", balancer.Endpoint), ("kind", "gateway")) == 1
+                && IsComplete(s, etcd.Members),
+            "every member has its own endpoint",
+            40);
+        exporter.Log.Should().NotContain("endpoint removed").And.NotContain("discovery cannot");
+
+        static bool IsComplete(Scrape scrape, IEnumerable<EtcdMember> members) => members.All(m => scrape.Success(m, "put") == 1)
+            && scrape.ClusterMetric("failure_tolerance") == 1
+            && scrape.Text.Samples("etcd_probe_cluster_member_mismatch").All(mismatch => mismatch.Value == 0);
+    }
+
+    [EtcdFact]
+    public async Task Members_that_advertise_only_their_load_balancer_are_explained()
+    {
+        await using var balancer = new TcpRelay(RelayMode.Forward);
+        await using var etcd = await EtcdCluster.StartAsync(advertise: _ => $"http://{balancer.Endpoint}");
+        balancer.TargetPort = etcd.Members[0].ClientPort;
+        string[] flags = ["--endpoints", balancer.Endpoint, "--discover"];
+        string[] explanation = ["which other members advertise too", "own client address in --endpoints"];
+        await using var exporter = await ExporterProcess.StartAsync([.. flags, "--probe.interval", "1s"]);
+
+        var (_, output, _) = await ExporterProcess.RunAsync(["check", .. flags]);
+
+        string.Join(' ', output.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries)).Should().ContainAll(explanation);
+        await Condition.EventuallyAsync(
+            async () => new[] { await exporter.GetPageAsync("/"), exporter.Log }.All(text => explanation.All(text.Contains)),
+            TimeSpan.FromSeconds(30),
+            "the status page and the log explain it");
     }
 
     private static async Task<bool> TryRemoveMemberAsync(EtcdCluster etcd, EtcdMember via, string id)

@@ -24,6 +24,7 @@ public sealed class RunbookCommandTests
     public async Task Every_runbook_command_runs_as_written()
     {
         await using var etcd = await EtcdCluster.StartAsync();
+        await etcd.EtcdctlAsync(["user", "add", ProbeUser.Credentials]);
         await using var tls = await EtcdCluster.StartAsync(1, ["--auto-tls"], "https");
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await using var prometheus = await PrometheusProcess.StartAsync(exporter);

@@ -57,6 +57,7 @@ public sealed class LogMessageTests
             "122: cluster history_bytes quota_bytes",
             "123: cluster",
             "124: endpoint cluster error",
+            "125: cluster what",
             "130: cluster objection error",
             "131: cluster",
             "132: cluster",

@@ -93,7 +93,7 @@ internal sealed class ConnectionTrace(
     {
         if (cause is not null && TlsAlert.FindMessage(cause) is { } alert)
         {
-            var rejection = alert.Contains("certificate", StringComparison.Ordinal) ? explainRejection?.Invoke() : null;
+            var rejection = TlsAlert.RejectsClientCertificate(alert) ? explainRejection?.Invoke() : null;
             var detail = rejection is var (reason, _) ? $"{alert} ({reason})" : alert;
             return RecordFirstFailure(GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, rejection?.Problem));
         }

@@ -140,7 +140,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     }
 
     /// <summary>Classifies a failed handshake by the server's first bytes or the TLS error. Returns null if neither explains it.</summary>
-    private static GrpcFailure? ClassifyHandshakeFailure(DialProgress progress, Exception e)
+    private GrpcFailure? ClassifyHandshakeFailure(DialProgress progress, Exception e)
     {
         var firstBytes = progress.Transport!.FirstBytes;
         if (firstBytes.IsEmpty && (e is IOException || e.GetBaseException() is SocketException))
@@ -150,7 +150,11 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
         var mismatch = ProtocolSniffer.CheckTls(firstBytes);
         var text = mismatch is var (reason, _) ? "TLS: " + reason : TlsAlert.FindMessage(e);
-        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, mismatch?.Problem ?? progress.CertificateProblem);
+
+        // Before TLS 1.3, the server checks the client certificate during the handshake.
+        var problem = mismatch?.Problem ?? progress.CertificateProblem
+            ?? (TlsAlert.RejectsClientCertificate(text) ? tls!.ExplainRejection(time.GetUtcNow()).Problem : null);
+        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, problem);
     }
 
     private async Task<IPAddress[]> ResolveAsync(DialProgress progress, CancellationToken cancellationToken)

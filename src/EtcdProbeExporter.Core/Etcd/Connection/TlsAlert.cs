@@ -7,6 +7,11 @@ internal static class TlsAlert
 {
     public const string NoHttp2 = "the server does not offer HTTP/2 (ALPN h2); this may not be an etcd client port";
 
+    /// <summary>Returns whether the message is that of an alert with which a server rejects a missing or invalid certificate.</summary>
+    public static bool RejectsClientCertificate(string? message) =>
+        message is not null && message.Contains("alert", StringComparison.Ordinal)
+        && (message.Contains("certificate", StringComparison.Ordinal) || message.Contains("unknown ca", StringComparison.Ordinal));
+
     /// <summary>Returns the message of the TLS error, or null if the chain contains none.</summary>
     public static string? FindMessage(Exception exception)
     {

@@ -22,6 +22,9 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
     public CertificateValidity? Certificate { get; } = identity.Certificate is { } clientCertificate
         ? CertificateValidity.FromCertificate(clientCertificate, chain: null) : null;
 
+    /// <summary>The CN of the client certificate, which etcd uses as the user name. Null if no certificate is configured.</summary>
+    public string? CommonName { get; } = identity.Certificate?.GetNameInfo(X509NameType.SimpleName, forIssuer: false);
+
     /// <summary>The files and settings that these credentials were created from.</summary>
     public TlsMaterial Material => material;
 

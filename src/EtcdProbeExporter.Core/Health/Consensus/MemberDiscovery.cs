@@ -64,13 +64,55 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         ];
     }
 
+    /// <summary>Returns why discovery cannot probe some members and what to configure instead, or null if nothing prevents it.</summary>
+    public string? FindProblem(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
+    {
+        const string Advice = "List each member's own client address in --endpoints, or under endpoints in the configuration file";
+        if (view.MemberList is not { } list)
+        {
+            return probed.Any(p => p.Kind == EndpointKind.Proxy) ? $"a gRPC proxy does not return etcd's member list. {Advice}"
+                : probed.Any(p => p is { Members: null, MemberListReceivedAt: not null, MemberListUnresponsiveSince: null, Kind: not null }
+                    && p.Kind.RepresentsMember()) ? $"the member list request fails or is denied. {Advice}"
+                : null;
+        }
+
+        if (view.Mismatch.NotProbed.Count + view.Mismatch.LearnerNotProbed.Count > 0)
+        {
+            var shared = FindSharedAuthorities(list);
+            if (FindUnprobed(list, probed, shared).Find(m => !m.NeverStarted && FindOwnAddress(m, shared) is null) is { } member)
+            {
+                return $"member {MemberNames.Format(member.Id, list)} advertises only {DescribeUnusableUrls(member)}. {Advice}";
+            }
+        }
+
+        var discovered = probed.Where(p => p.Source == EndpointSource.Discovered).ToList();
+        return discovered.Count > 0 && discovered.TrueForAll(HasNeverResponded)
+            ? $"no advertised client URL has ever responded, such as {discovered[0].Address}. "
+                + $"The members are down, or these URLs work only inside their network. {Advice}, and turn discovery off"
+            : null;
+    }
+
+    private static bool HasNeverResponded(EndpointSnapshot endpoint) =>
+        endpoint.Kind is null && endpoint.FindOperation(ProbeOperation.Status)?.Last?.Failure.IsUnresponsive() == true;
+
+    private string DescribeUnusableUrls(ClusterMember member)
+    {
+        var reason = GetUsableAddresses(member).Count > 0 ? "other members advertise too"
+            : !_allowsLoopback && member.ClientUrls.Any(EndpointAddress.IsLoopbackUrl) ? "the exporter cannot reach from another host"
+            : $"discovery does not use, because it follows only {(_usesTls ? "https" : "http")} URLs here";
+        return $"{string.Join(", ", member.ClientUrls)}, which {reason}";
+    }
+
     private DiscoveryChanges GetChanges(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
     {
-        var unprobed = list.Where(m => !probed.Any(p => PointsTo(p, m))).ToList();
+        var shared = FindSharedAuthorities(list);
+        var unprobed = FindUnprobed(list, probed, shared);
         var found = unprobed.Count <= probed.Count(p => IsUnidentified(p, list)) ? []
-            : unprobed.Select(FindAddress).OfType<EndpointAddress>().Distinct().ToList();
+            : unprobed.SelectMany(m => new[] { FindLoadBalancer(m, list, shared), FindOwnAddress(m, shared) }).OfType<EndpointAddress>()
+                .Distinct().Where(address => !probed.Any(p => p.Address.Authority == address.Authority)).ToList();
         var capacity = Math.Max(0, MaxDiscoveredEndpoints - probed.Count(p => p.Source == EndpointSource.Discovered));
-        var duplicates = probed.Where(p => p.Source == EndpointSource.Discovered && IsDuplicate(p, probed)).Select(p => p.Address).ToList();
+        var duplicates = probed.Where(p => p.Source == EndpointSource.Discovered && IsDuplicate(p, probed, list))
+            .Select(p => p.Address).ToList();
         return new DiscoveryChanges(
             [.. found.Take(capacity)], [.. FindRemoved(list, probed).Union(duplicates)], Math.Max(0, found.Count - capacity))
         {
@@ -84,11 +126,16 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// </summary>
     private bool IsUnidentified(EndpointSnapshot endpoint, IReadOnlyList<ClusterMember> list) =>
         endpoint is { Source: EndpointSource.Configured, LastMemberId: null, Kind: not EndpointKind.Gateway }
-        && !list.Any(member => PointsTo(endpoint, member));
+        && !list.Any(member => Advertises(member, endpoint));
 
-    private static bool IsDuplicate(EndpointSnapshot discovered, IReadOnlyList<EndpointSnapshot> probed) =>
+    private static bool IsDuplicate(
+        EndpointSnapshot discovered, IReadOnlyList<EndpointSnapshot> probed, IReadOnlyList<ClusterMember> list) =>
         discovered.LastMemberId is { } id
-        && probed.Any(p => p is { Source: EndpointSource.Configured, Kind: not EndpointKind.Gateway } && p.LastMemberId == id);
+        && probed.Any(p => p.Source == EndpointSource.Configured && p.LastMemberId == id && !IsLoadBalancer(p, list))
+        && !SharedAddresses.IsLoadBalancer(discovered.Address, list);
+
+    private static bool IsLoadBalancer(EndpointSnapshot endpoint, IReadOnlyList<ClusterMember> list) =>
+        endpoint.Kind == EndpointKind.Gateway || SharedAddresses.IsLoadBalancer(endpoint.Address, list);
 
     private List<EndpointAddress> FindRemoved(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
     {
@@ -108,11 +155,35 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         return removed;
     }
 
-    /// <summary>Returns whether the member last responded at the endpoint or advertises its address.</summary>
-    private bool PointsTo(EndpointSnapshot endpoint, ClusterMember member) =>
-        endpoint.LastMemberId == member.Id || GetUsableAddresses(member).Any(a => a.Authority == endpoint.Address.Authority);
+    /// <summary>
+    /// Returns the members that have no endpoint of their own. A load balancer does not count, because its next connection may reach
+    /// another member.
+    /// </summary>
+    private List<ClusterMember> FindUnprobed(
+        IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed, HashSet<string> shared)
+    {
+        var reached = probed.Where(p => !IsLoadBalancer(p, list)).Select(p => p.LastMemberId).ToHashSet();
+        var own = probed.Where(p => !shared.Contains(p.Address.Authority)).ToList();
+        return [.. list.Where(m => !reached.Contains(m.Id) && !own.Exists(p => Advertises(m, p)))];
+    }
 
-    private EndpointAddress? FindAddress(ClusterMember member) => GetUsableAddresses(member).FirstOrDefault();
+    private HashSet<string> FindSharedAuthorities(IReadOnlyList<ClusterMember> list) =>
+    [
+        .. list.SelectMany(m => GetUsableAddresses(m).Select(a => a.Authority).Distinct())
+            .CountBy(authority => authority).Where(count => count.Value > 1).Select(count => count.Key),
+    ];
+
+    private bool Advertises(ClusterMember member, EndpointSnapshot endpoint) =>
+        GetUsableAddresses(member).Exists(a => a.Authority == endpoint.Address.Authority);
+
+    private EndpointAddress? FindOwnAddress(ClusterMember member, HashSet<string> shared) =>
+        GetUsableAddresses(member).Find(address => !shared.Contains(address.Authority));
+
+    /// <summary>Returns the member's first address if it is a load balancer. Clients likely use it, so it is probed too.</summary>
+    private EndpointAddress? FindLoadBalancer(ClusterMember member, IReadOnlyList<ClusterMember> list, HashSet<string> shared) =>
+        GetUsableAddresses(member) is [var first, ..] && shared.Contains(first.Authority) && SharedAddresses.IsLoadBalancer(first, list)
+            ? first
+            : null;
 
     // Members on different hosts often advertise the same socket path, so a socket is used only if there is no TCP address.
     private List<EndpointAddress> GetUsableAddresses(ClusterMember member)

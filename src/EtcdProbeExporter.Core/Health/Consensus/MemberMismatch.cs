@@ -25,8 +25,14 @@ internal sealed record MemberMismatch
     /// <summary>Endpoints whose member disagrees with the list about whether it is a learner.</summary>
     public required IReadOnlyList<string> LearnerDisagrees { get; init; }
 
-    /// <summary>Endpoints that point to the same member as an earlier endpoint.</summary>
+    /// <summary>Endpoints that point to the same member as an earlier endpoint, unless either is a known load balancer.</summary>
     public required IReadOnlyList<string> DuplicateMember { get; init; }
+
+    /// <summary>
+    /// <see cref="DuplicateMember"/> plus the repetitions due to an advertised load balancer that has reached only one member so far. These
+    /// are no mismatch, but the member must not be scraped twice.
+    /// </summary>
+    public IReadOnlyList<string> RepeatedMember { get; init; } = [];
 
     /// <summary>Endpoints that report a different cluster ID.</summary>
     public required IReadOnlyList<string> ForeignCluster { get; init; }
@@ -47,17 +53,14 @@ internal sealed record MemberMismatch
     {
         var responding = endpoints.Where(e => e.Metadata is not null).ToList();
         var mainEndpoints = responding.Where(e => e.Metadata!.ClusterId == mainClusterId).ToList();
+        var direct = mainEndpoints.Where(e => e.Probes.Kind != EndpointKind.Gateway && withSharedId?.Contains(e.Label) != true).ToList();
+        var repeated = FindRepeated(direct);
         return new MemberMismatch
         {
             ForeignCluster = [.. responding.Where(e => e.Metadata!.ClusterId != mainClusterId).Select(e => e.Label)],
-            DuplicateMember =
-            [
-                .. mainEndpoints.Where(e => e.Probes.Kind != EndpointKind.Gateway && withSharedId?.Contains(e.Label) != true)
-                    .GroupBy(e => e.Metadata!.MemberId)
-                    .Where(HaveSameMemberList)
-                    .SelectMany(g => g.Skip(1))
-                    .Select(e => e.Label),
-            ],
+            RepeatedMember = repeated,
+            DuplicateMember = repeated.Count == 0 ? []
+                : FindRepeated(direct.Where(e => !SharedAddresses.IsLoadBalancer(e.Probes.Address, list))),
             NotInMemberList = list is null ? [] : [.. endpoints.Where(e => IsMissingFromList(e, mainClusterId, list)).Select(e => e.Label)],
             NotProbed = [.. (voters ?? []).Where(v => !v.IsKnown).Select(v => v.DisplayName)],
             LearnerNotProbed =
@@ -69,6 +72,9 @@ internal sealed record MemberMismatch
             LearnerDisagrees = [.. mainEndpoints.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
         };
     }
+
+    private static List<string> FindRepeated(IEnumerable<EndpointHealth> endpoints) =>
+        [.. endpoints.GroupBy(e => e.Metadata!.MemberId).Where(HaveSameMemberList).SelectMany(g => g.Skip(1)).Select(e => e.Label)];
 
     // One member reports the same list at each of its addresses. Separate clusters usually differ in their client URLs.
     private static bool HaveSameMemberList(IEnumerable<EndpointHealth> endpoints) =>

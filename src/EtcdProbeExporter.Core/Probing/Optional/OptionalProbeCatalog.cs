@@ -31,6 +31,7 @@ internal sealed record OptionalProbeCatalog(
         new(endpoint => new PeerCertificateProbe(endpoint)),
         new(endpoint => new NewConnectionProbe(endpoint)),
         new(endpoint => new NetworkDelayProbe(endpoint)),
+        new(endpoint => new HandshakeProbe(endpoint)),
     ];
 
     /// <summary>The probes whose results the core evaluates or exports.</summary>

@@ -529,7 +529,7 @@ groups:
             Do now: Run etcd-probe-exporter check to see which members are affected.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          not_probed, learner_not_probed: "Add the missing member to the exporter's endpoints for cluster {cluster}, or set discover: true to follow the member list."
+          not_probed, learner_not_probed: "Add the missing member's own address to the exporter's endpoints for cluster {cluster}. If discovery is on, the status page says why it cannot add the member."
           not_in_member_list: "Correct the exporter's configuration: delete the endpoint of the removed member."
           never_started: "Start the newly added member {member}, as the runbook MemberWillNotStart describes. Unless it is a learner, it already counts toward the quorum size."
           learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
@@ -633,7 +633,8 @@ groups:
           certificate_of_another_name: "Correct the exporter's configuration: address {endpoint} by a name listed in its certificate, or set server_name to such a name."
           certificate_untrusted: "Correct the exporter's credentials: set ca_file or --cacert to the CA of {endpoint}."
           no_user: "Correct the exporter's credentials: {endpoint} requires a user. Set auth in the configuration file, or --user."
-          unauthorized: "Correct the exporter's etcd user: check its role, and its password if it has one. Without a password, the user is the CN of the client certificate. Do not restart etcd."
+          unauthorized: "Correct the exporter's etcd user: check its name and password. Without a password, the user is the CN of the client certificate. Do not restart etcd."
+          permission_denied: "Correct the exporter's etcd user: it needs {permission}. As etcd's root user, run: {command}"
           login_timeout: >-
             Cause not determined. Check the CPU usage and limit of member {member}, and look for clients that log in for every request.
             If neither explains it, check the disk of node {node}.

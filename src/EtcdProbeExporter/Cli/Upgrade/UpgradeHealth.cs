@@ -64,7 +64,8 @@ internal static class UpgradeHealth
         if (state.View.Mismatch.NotProbed.Order(StringComparer.Ordinal).ToList() is { Count: > 0 } unprobed)
         {
             yield return UpgradeAdvice.Blocker(
-                $"{FormatSubject(unprobed)} not probed and cannot be checked. List every member's endpoint, or add --discover");
+                $"{FormatSubject(unprobed)} not probed and cannot be checked. List every member's endpoint"
+                + (state.UsesDiscovery ? "" : ", or add --discover"));
         }
 
         // Such a cluster tolerates no failure by design, so this does not block the upgrade.

@@ -110,6 +110,12 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// </summary>
     public bool IsExporterSide { get; init; }
 
+    /// <summary>Whether the cause only states that an operation of the cluster probe fails.</summary>
+    public bool IsClusterProbeFailure { get; init; }
+
+    /// <summary>Whether the cause states that nothing but the exporter's user or configuration makes the cluster probe fail.</summary>
+    public bool IsMisconfiguration { get; init; }
+
     /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
     public bool StopsWrites { get; init; }
 

@@ -28,6 +28,7 @@ internal static class ClusterCauses
     {
         PresentTense = "is not accepting writes",
         PastTense = "did not accept writes",
+        IsClusterProbeFailure = true,
         Specificity = Specificity.Consequence,
         StopsWrites = true,
     };
@@ -36,8 +37,20 @@ internal static class ClusterCauses
     {
         PresentTense = "is not serving reads",
         PastTense = "did not serve reads",
+        IsClusterProbeFailure = true,
         Specificity = Specificity.Consequence,
     };
+
+    public static readonly Cause ExporterMisconfigured =
+        new("exporter_misconfigured", AlertCatalog.ClusterReadsFailing, RemediationAction.Investigate)
+        {
+            RequiredEvidence = "Every failure is due to the exporter's user, certificates, scheme or port, and etcd shows no fault.",
+            PresentTense = "is not fully monitored because of the exporter's own user or configuration",
+            PastTense = "was not fully monitored because of the exporter's own user or configuration",
+            Specificity = Specificity.Consequence,
+            IsExporterSide = true,
+            IsMisconfiguration = true,
+        };
 
     public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Investigate)
     {
@@ -93,6 +106,6 @@ internal static class ClusterCauses
     public static IReadOnlyList<Cause> All { get; } =
     [
         QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
-        SplitBrainSuspected, ConsistencyViolated,
+        SplitBrainSuspected, ConsistencyViolated, ExporterMisconfigured,
     ];
 }

@@ -146,7 +146,6 @@ public sealed class MemberDiscoveryTests
             CreateDiscovery(),
             [
                 .. TestMembers.MemberList(1), new ClusterMember(2, "m2", ["unix://m2", "http://m2:1", "http://m2:2"], false),
-                new ClusterMember(3, "m3", ["http://m2:1"], false),
             ])
             .Added.Select(a => a.ToString()).Should().Equal("http://m2:1");
     }
@@ -204,11 +203,99 @@ public sealed class MemberDiscoveryTests
         changes.Added.Select(a => a.Label).Should().Equal("m2:2379", "m3:2379");
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData(EndpointKind.Member)]
+    [InlineData(EndpointKind.Gateway)]
+    internal void Members_behind_an_advertised_Service_are_added_and_kept(EndpointKind? kind)
+    {
+        _probed[0] = Probed("http://etcd:2379", EndpointSource.Configured, member: 1) with { Kind = kind };
+        var list = Advertise("http://etcd:2379", "http://mN:2379");
+
+        Update(CreateDiscovery(), list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
+
+        _probed.AddRange(list.Select(m => Probed(m.ClientUrls[1], EndpointSource.Discovered, m.Id)));
+        Update(CreateDiscovery(), list).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
+    }
+
+    [Fact]
+    public void Member_that_a_gateway_currently_reaches_is_added()
+    {
+        _probed[0] = Probed("http://balancer:2379", EndpointSource.Configured, member: 1) with { Kind = EndpointKind.Gateway };
+
+        Update(CreateDiscovery(), TestMembers.MemberList(3)).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
+    }
+
+    [Fact]
+    public void Service_that_is_advertised_first_is_probed_alongside_the_members()
+    {
+        var list = Advertise("http://etcd:2379", "http://mN:2379");
+        _probed[0] = Probed("http://m1:2379", EndpointSource.Configured, member: 1);
+
+        var added = Update(CreateDiscovery(), list).Added;
+
+        added.Select(a => a.Label).Should().Equal("etcd:2379", "m2:2379", "m3:2379");
+        _probed.AddRange(added.Select((a, i) => Probed(a.ToString(), EndpointSource.Discovered, (ulong)i + 1)));
+        Update(CreateDiscovery(), list).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
+    }
+
+    [Fact]
+    public void Loopback_address_that_every_member_advertises_points_to_the_local_member()
+    {
+        _probed[0] = Probed("http://127.0.0.1:2379", EndpointSource.Configured, member: 1);
+
+        Update(CreateDiscovery("http://127.0.0.1:2379"), Advertise("http://127.0.0.1:2379", "http://mN:2379"))
+            .Added.Select(a => a.Label).Should().Equal("m2:2379", "m3:2379");
+    }
+
+    [Theory]
+    [InlineData("http://etcd:2379", "other members advertise too")]
+    [InlineData("http://localhost:2379", "another host")]
+    [InlineData("https://mN:2379", "only http URLs")]
+    public void Member_without_a_usable_address_is_explained(string url, string reason)
+    {
+        _probed[0] = Probed("http://etcd:2379", EndpointSource.Configured, member: 1);
+
+        CreateDiscovery().FindProblem(CreateView(Advertise(url)), _probed).Should().Mention(reason, "--endpoints");
+    }
+
+    [Fact]
+    public void Members_that_are_about_to_be_added_are_no_problem() =>
+        CreateDiscovery().FindProblem(CreateView(TestMembers.MemberList(3)), _probed).Should().BeNull();
+
+    [Fact]
+    public void Proxy_that_hides_the_member_list_is_explained() =>
+        CreateDiscovery().FindProblem(ClusterView.Create([]), [_probed[0] with { Kind = EndpointKind.Proxy }]).Should()
+            .Mention("gRPC proxy", "--endpoints");
+
+    [Fact]
+    public void Advertised_addresses_that_never_respond_are_explained_unless_one_responds()
+    {
+        var view = CreateView(TestMembers.MemberList(3));
+        var unreachable = Reports.TestClusters.CreateEndpoint(2, null, 3, (ProbeOperation.Status, FailureReason.Dns, "no address"));
+        _probed.Add(unreachable with { Source = EndpointSource.Discovered });
+
+        CreateDiscovery().FindProblem(view, _probed).Should().Mention("http://m2:2379", "--endpoints");
+
+        _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered, member: 3));
+        CreateDiscovery().FindProblem(view, _probed).Should().BeNull();
+    }
+
+    /// <summary>Creates three members that advertise the URLs, with their number in place of N.</summary>
+    private static List<ClusterMember> Advertise(params string[] urls) =>
+    [
+        .. TestMembers.MemberList(3)
+            .Select(m => m with { ClientUrls = [.. urls.Select(url => url.Replace("N", $"{m.Id}", StringComparison.Ordinal))] }),
+    ];
+
+    private static ClusterView CreateView(IReadOnlyList<ClusterMember> list) =>
+        ClusterView.Create([TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), members: list)]);
+
     private static MemberDiscovery CreateDiscovery(string endpoint = "http://m1:2379") =>
         new(new ClusterConfiguration { Name = "a", Endpoints = [Address(endpoint)] });
 
     private DiscoveryChanges Update(MemberDiscovery discovery, IReadOnlyList<ClusterMember> list) =>
-        discovery.Update(ClusterView.Create([TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), members: list)]), _probed);
+        discovery.Update(CreateView(list), _probed);
 
     private static EndpointAddress Address(string text) =>
         EndpointAddress.Parse(text, false).Address ?? throw new ArgumentException(text);

@@ -11,7 +11,9 @@ namespace EtcdProbeExporter.Tests.Probing.Optional;
 
 public sealed class OptionalProbeCatalogTests
 {
-    private static readonly Type[] AlwaysEnabled = [typeof(PeerCertificateProbe), typeof(NewConnectionProbe), typeof(NetworkDelayProbe)];
+    private static readonly Type[] AlwaysEnabled =
+        [typeof(PeerCertificateProbe), typeof(NewConnectionProbe), typeof(NetworkDelayProbe), typeof(HandshakeProbe)];
+
     private static readonly ProbeConfiguration AllOff = new() { Lease = false, Watch = false, LargeValueEvery = 0, Write = WriteMode.Put };
 
     [Fact]

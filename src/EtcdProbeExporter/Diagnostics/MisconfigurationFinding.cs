@@ -1,0 +1,77 @@
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// Recognizes that the cluster probe fails only because of the exporter's own user or configuration. Alerts about an outage then ignore
+/// this exporter, so every failure needs positive evidence, and any sign of a fault in etcd rules the finding out.
+/// </summary>
+internal static class MisconfigurationFinding
+{
+    /// <summary>Replaces the findings that reads and writes fail with one that blames the exporter, if the evidence allows that.</summary>
+    public static IReadOnlyList<Finding> Apply(ClusterState state, IReadOnlyList<Finding> findings)
+    {
+        if (!findings.Any(IsFailedClusterProbe) || !IsOnlyProblem(state, findings))
+        {
+            return findings;
+        }
+
+        var failed = state.Probes.Operations.Where(o => o.Last is { Succeeded: false }).ToList();
+        var probes = DisplayFormat.JoinNames([.. failed.Select(o => o.Operation == ProbeOperation.Put ? "write" : "read")]);
+        var finding = Finding.CreateFault(
+            ClusterCauses.ExporterMisconfigured,
+            null,
+            $"the exporter's {probes} probes fail because of its own user or configuration, so the cluster is not fully monitored");
+        return
+        [
+            finding with { StepTemplate = PermissionGrant.FindStepTemplate(failed) ?? EndpointCauses.UserRejected.StepTemplate },
+            .. findings.Where(other => !IsFailedClusterProbe(other)),
+        ];
+    }
+
+    private static bool IsFailedClusterProbe(Finding finding) => finding.Cause?.IsClusterProbeFailure == true;
+
+    private static bool IsOnlyProblem(ClusterState state, IReadOnlyList<Finding> findings)
+    {
+        var faults = findings.Where(f => (f.IsFault || f.Cause?.IsConclusive == true) && !IsFailedClusterProbe(f)).ToList();
+
+        // The endpoints are probed at other moments than the cluster and use other keys, so they may not show a rejected user.
+        return faults.TrueForAll(fault => fault.Cause!.IsExporterSide && fault.Endpoint is not null)
+            && state.Endpoints.All(endpoint => HasOnlyOwnFailures(endpoint, state.TakenAt))
+            && GetFailures(state.Probes.Operations).All(failure => IsUserRejected(failure)
+                || (faults.Count > 0 && state.Endpoints.Any(endpoint => IsOwnFailure(failure, endpoint.Probes))));
+    }
+
+    private static bool HasOnlyOwnFailures(EndpointHealth endpoint, DateTimeOffset now) =>
+        endpoint.Probes.Status is not { HasLeader: false }
+        && !(endpoint.Probes.ServerCertificate?.ChainNotAfter < now)
+        && GetFailures(endpoint.Probes.Operations)
+            .All(failure => failure.Failure == FailureReason.Learner || IsOwnFailure(failure, endpoint.Probes));
+
+    // The watch depends on the cluster probe's put.
+    private static IEnumerable<ProbeResult> GetFailures(IEnumerable<OperationSnapshot> operations) => operations
+        .Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
+
+    // DNS failures do not count, because a headless Service has no records while its pods are down. If an address used to work and now has
+    // another scheme, protocol or name, the server has changed, and likely for all of its clients.
+    private static bool IsOwnFailure(ProbeResult failure, EndpointSnapshot endpoint) => failure.Problem switch
+    {
+        ConnectionProblem.ClientCertificateExpired or ConnectionProblem.CertificateUntrusted => true,
+        ConnectionProblem.TlsRequired or ConnectionProblem.PlaintextRequired or ConnectionProblem.NotEtcd
+            or ConnectionProblem.CertificateNameMismatch => endpoint.Kind is null,
+        ConnectionProblem.ClosedWithoutResponse or ConnectionProblem.NoClientCertificate or ConnectionProblem.ClientCertificateRejected =>
+            endpoint.OptionalResults.Find<ConfirmedProblem>()?.Problem == failure.Problem,
+        _ => IsUserRejected(failure),
+    };
+
+    // A member that keeps rejecting the tokens that it has just issued does so for every client.
+    private static bool IsUserRejected(ProbeResult failure) =>
+        failure.Failure is FailureReason.PermissionDenied or FailureReason.Unauthenticated
+        && !failure.Detail.Contains(EtcdErrors.InvalidAuthToken, StringComparison.Ordinal)
+        && !failure.Detail.Contains(EtcdErrors.AuthOldRevision, StringComparison.Ordinal);
+}

@@ -1,0 +1,40 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Runbooks;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Describes the permission that a denied probe lacks, and the etcdctl command that grants it.</summary>
+internal static class PermissionGrant
+{
+    /// <summary>The command adds a role of its own, because the user's other roles are unknown and may be shared.</summary>
+    private const string Role = "etcd-probe";
+
+    /// <summary>Returns the step that grants the permission if a probe was denied, or else null. Status needs root, not a prefix.</summary>
+    public static string? FindStepTemplate(IEnumerable<OperationSnapshot> operations) =>
+        operations.Any(o => o is { Operation: not ProbeOperation.Status, Last.Failure: FailureReason.PermissionDenied })
+            ? RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["permission_denied"])
+            : null;
+
+    public static string Describe(ProbeAccess access) =>
+        $"{GetPermission(access)} on the key prefix {QuotedText.QuoteIfNeeded(access.KeyPrefix)}";
+
+    /// <summary>Returns one line for a POSIX shell. It also works if the role or the user of a certificate already exists.</summary>
+    public static string FormatCommand(ProbeAccess access)
+    {
+        var (user, prefix) = (FormatArgument(access.User, "PROBE_USER"), FormatArgument(access.KeyPrefix, "KEY_PREFIX"));
+        return (access.IsCertificateUser ? $"etcdctl user add --no-password {user}; " : "")
+            + $"etcdctl role add {Role}; etcdctl role grant-permission --prefix=true {Role} {GetPermission(access)} {prefix}"
+            + $" && etcdctl user grant-role {user} {Role}";
+    }
+
+    private static string GetPermission(ProbeAccess access) => access.NeedsWrite ? "readwrite" : "read";
+
+    // A value that is unknown or unprintable becomes a variable, so that the command fails until the operator sets it.
+    private static string FormatArgument(string? value, string variable) =>
+        value is null || RunbookSubstitutions.ShellQuote(value) is not { } quoted ? $"-- \"${{{variable}:?}}\""
+        : value.StartsWith('-') ? $"-- {quoted}"
+        : quoted;
+}
