@@ -3,8 +3,9 @@
 #
 # These critical alerts page, by group. Warnings open a ticket.
 #   etcd-probe-outage         EtcdClusterWritesFailing, EtcdClusterReadsFailing, EtcdQuorumLost, EtcdNoLeader
-#                             EtcdEndpointWriteStalled, EtcdDiskStalled, EtcdEndpointReadStalled, EtcdLeaseFailing
-#                             EtcdSplitBrain, EtcdConsistencyViolation, EtcdAlarmNoSpace, EtcdAlarmCorrupt
+#                             EtcdProbeExporterMisconfigured, EtcdEndpointWriteStalled, EtcdDiskStalled, EtcdEndpointReadStalled
+#                             EtcdLeaseFailing, EtcdSplitBrain, EtcdConsistencyViolation, EtcdAlarmNoSpace
+#                             EtcdAlarmCorrupt
 #   etcd-probe-endpoint       EtcdWatchStalled
 #   etcd-probe-error-budget   EtcdWriteErrorBudgetBurn, EtcdWriteLatencyBudgetBurn
 #   etcd-probe-upkeep         EtcdDatabaseFillingUp, EtcdCertificateExpiring
@@ -109,6 +110,12 @@ groups:
       )
     labels:
       reason: single_scrape
+  # Failures that are due only to the exporter's own user or configuration say nothing about etcd. EtcdProbeExporterMisconfigured pages instead.
+  - record: instance:etcd_probe_failure:ignored
+    expr: |-
+      group by (job, instance, etcd_cluster, operation) (etcd_probe_cluster_success and on (job, instance, etcd_cluster) etcd_probe_cluster_exporter_misconfigured == 1)
+    labels:
+      reason: misconfigured
   # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
   # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
   # consistency violation, because its step could change a member.
@@ -141,8 +148,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterWritesFailing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterWritesFailing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if the latest linearizable read failed on all endpoints.
   - alert: EtcdClusterReadsFailing
     expr: |-
@@ -161,8 +168,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterReadsFailing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterReadsFailing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if fewer than a majority of the voting members can participate in quorum. An exporter that cannot reach a member underestimates
   # the failure tolerance, so the highest negative value is reported.
   - alert: EtcdQuorumLost
@@ -182,15 +189,15 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdQuorumLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdQuorumLost{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdQuorumLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdQuorumLost{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if no majority of the members agrees on a leader. The gauge disappears if the members respond but deny Status, so the last two lines
   # drop it once a later scrape shows a successful linearizable read, which needs a leader.
   - alert: EtcdNoLeader
     expr: |-
       max by (etcd_cluster) (
         etcd_probe_cluster_has_leader == 0
-          unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="get",reason="isolated"}
+          unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="get",reason!="single_scrape"}
           unless on (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"} == 1
             and timestamp(etcd_probe_cluster_success{operation="get"}) > ignoring (operation) group_left () timestamp(etcd_probe_cluster_has_leader))
       )
@@ -205,8 +212,29 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdNoLeader{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdNoLeader{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
+  # It does not page if another exporter is known to monitor the same cluster.
+  - alert: EtcdProbeExporterMisconfigured
+    expr: |-
+      max by (etcd_cluster) (
+        etcd_probe_cluster_exporter_misconfigured == 1
+          unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"}
+      )
+    for: 30s
+    keep_firing_for: 2m
+    labels:
+      severity: critical
+    annotations:
+      summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
+      description: >-
+        Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. The exporter sees no fault in etcd.
+        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdProbeExporterMisconfigured" | query }}{{ .Labels.first_step }}{{ else }}Correct the exporter's user, certificates or endpoints, as its status page describes. Do not restart etcd.{{ end }}
+      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdProbeExporterMisconfigured" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterMisconfigured?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeExporterMisconfigured{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # For how long writes through a reachable member have been stalled, by kind. EtcdEndpointWriteStalled explains the kinds. The other operands
   # are for exporters before 1.1.
   - record: instance:etcd_probe_endpoint_stall:seconds
@@ -223,7 +251,7 @@ groups:
         instance:etcd_probe_endpoint_stall:seconds{kind!~"in_flight|defragmentation"} unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
           or instance:etcd_probe_endpoint_stall:seconds{kind="recurring"}
           or instance:etcd_probe_endpoint_stall:seconds{kind="in_flight"} > 3 unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} == 0
-      ) unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds
+      ) and on (job, instance, etcd_cluster) (etcd_probe_endpoint_configured unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds)
   # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
   #   disk             Puts time out, and the member's WAL is blocked.
   #   apply            Puts time out, and the member does not apply committed entries.
@@ -254,8 +282,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
   # its WAL if nothing is committed.
   - alert: EtcdDiskStalled
@@ -278,8 +306,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if only linearizable reads through an endpoint time out. An endpoint has one state at a time.
   - alert: EtcdEndpointReadStalled
     expr: |-
@@ -298,8 +326,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointReadStalled{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointReadStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if at least three keep-alives in a row have failed, although writes succeed. The series disappears afterward, so a successful
   # keep-alive ends the condition.
   - alert: EtcdLeaseFailing
@@ -320,8 +348,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages at once when the exporter has conclusive evidence of a split brain. The description lists the kinds.
   - alert: EtcdSplitBrain
     expr: |-
@@ -336,8 +364,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
   - alert: EtcdConsistencyViolation
     expr: |-
@@ -352,8 +380,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdConsistencyViolation" | query }}{{ .Labels.first_step }}{{ else }}Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdConsistencyViolation" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Active alarms, with the name and node of the member if it is probed.
   - record: etcd_member:etcd_probe_member_alarm:info
     expr: |-
@@ -377,8 +405,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmNoSpace" | query }}{{ .Labels.first_step }}{{ else }}Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmNoSpace" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmNoSpace{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmNoSpace{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The same for the CORRUPT alarm.
   - alert: EtcdAlarmCorrupt
     expr: |-
@@ -395,8 +423,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmCorrupt" | query }}{{ .Labels.first_step }}{{ else }}Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmCorrupt" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmCorrupt?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmCorrupt{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmCorrupt?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmCorrupt{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 - name: etcd-probe-cluster
   rules:
   # For annotations: the first step of exporters before 1.1, which have no diagnosis.
@@ -433,8 +461,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdSplitBrain
     expr: |-
       max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
@@ -449,8 +477,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdStaleLeader
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -472,8 +500,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdStaleLeader{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdStaleLeader{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
   # The 4m range is shorter than the "for" duration, so a single burst does not fire. The term is absent for a moment after an election.
   - alert: EtcdFrequentLeaderChanges
@@ -496,8 +524,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFrequentLeaderChanges{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFrequentLeaderChanges{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdTermDivergence
     expr: |-
       max by (etcd_cluster) (etcd_probe_cluster_term_spread) > 0
@@ -512,8 +540,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdTermDivergence{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdTermDivergence{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdMemberListMismatch
     expr: |-
       max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (job, instance, etcd_cluster) instance:etcd_probe_failure:ignored{reason="isolated"}) > 0
@@ -527,8 +555,8 @@ groups:
         Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}: {{ $value }}).
         Do now: Run etcd-probe-exporter check to see which members are affected.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdMemberListMismatch?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdMemberListMismatch{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdMemberListMismatch?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdMemberListMismatch{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdVersionsDiffer
     expr: |-
       count by (etcd_cluster) (max by (etcd_cluster, version) (etcd_probe_member_info{version!=""})) > 1
@@ -543,8 +571,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdVersionsDiffer{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdVersionsDiffer{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 - name: etcd-probe-endpoint
   rules:
   # Pages if requests through an endpoint succeed, but its watch events keep missing the probe timeout.
@@ -565,8 +593,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStalled{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdProbeExporterIsolated
     expr: |-
       count by (job, instance, etcd_cluster) (group by (job, instance, etcd_cluster, etcd_endpoint) (instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}))
@@ -581,10 +609,10 @@ groups:
         Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed for 5 minutes, but the same members respond to another exporter.
         Do now: Check this exporter's network path, credentials and CPU limit. Do not restart etcd.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterIsolated?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeExporterIsolated{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterIsolated?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeExporterIsolated{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down. A member without a leader counts
-  # unless the whole cluster is known to have none.
+  # unless the whole cluster is known to have none. The last line drops an exporter for which EtcdProbeExporterMisconfigured pages.
   - alert: EtcdEndpointDown
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -593,6 +621,7 @@ groups:
             or etcd_probe_endpoint_state{state="no_leader"} == 1 unless on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 0
         ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
           unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"}
+          unless on (job, instance, etcd_cluster) (etcd_probe_cluster_exporter_misconfigured == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"})
       )
     for: 5m
     keep_firing_for: 2m
@@ -605,8 +634,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointDown{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointDown{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdLeaseFailing
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble=~"ended_early|never_ends"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -621,8 +650,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdLargePacketsLost
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_large_values_lost == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -637,8 +666,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLargePacketsLost{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLargePacketsLost{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Recorded because the alert reads a 9m range of it. The second operand supports exporter 0.1, which has no put_excess histogram.
   - record: etcd_endpoint:etcd_probe_put_slow:ratio5m
     expr: |-
@@ -666,8 +695,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeSlowWrites{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeSlowWrites{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
 - name: etcd-probe-budget-sources
   rules:
@@ -699,13 +728,13 @@ groups:
         / sum by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]))
         * on (job, instance, etcd_cluster) group_right () topk by (job, instance, etcd_cluster) (1, group by (job, instance, etcd_cluster, cluster_id) (etcd_probe_target_success_timestamp_seconds{cluster_id!=""}))
         unless on (etcd_cluster, cluster_id) last_over_time(cluster_id:etcd_probe_shared:info[7d])
-  # The exporters whose writes burn the budgets. An exporter does not count if it is isolated, or if its fraction of bad writes is over four
-  # times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often as any that is
-  # still running, or it could miss intermittent stalls.
+  # The exporters whose writes burn the budgets. An exporter does not count if it is isolated or misconfigured, or if its fraction of bad
+  # writes is over four times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often
+  # as any that is still running, or it could miss intermittent stalls.
   - record: instance:etcd_probe_puts:counted
     expr: |-
       group by (job, instance, etcd_cluster) (etcd_probe_cluster_attempts_total{operation="put"})
-        unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
+        unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason=~"isolated|misconfigured",operation="put"}
         unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio1h > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
           instance:etcd_probe_bad_puts:ratio1h and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])
             > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]) and etcd_probe_cluster_attempts_total)
@@ -713,14 +742,14 @@ groups:
   # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison.
   - record: instance:etcd_probe_puts:counted5m
     expr: |-
-      instance:etcd_probe_puts:counted
+      instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
         unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio5m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
           instance:etcd_probe_bad_puts:ratio5m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])
             > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]) and etcd_probe_cluster_attempts_total)
         )
   - record: instance:etcd_probe_puts:counted30m
     expr: |-
-      instance:etcd_probe_puts:counted
+      instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
         unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio30m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
           instance:etcd_probe_bad_puts:ratio30m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])
             > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]) and etcd_probe_cluster_attempts_total)
@@ -778,8 +807,10 @@ groups:
   # scrape, the 5m range is used.
   - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
     expr: |-
-      max by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m)
-        or etcd_cluster:etcd_probe_cluster_put_failures:increase5m
+      max by (etcd_cluster) (
+        (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) or increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+          and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m
+      )
   - record: etcd_cluster:etcd_probe_cluster_put_failures:increase10m
     expr: |-
       max by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[10m]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted30m)
@@ -813,8 +844,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
   - alert: EtcdWriteErrorBudgetBurn
     expr: |-
@@ -834,8 +865,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
   # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
   # four seconds every five minutes. No write fails and no endpoint changes state, but clients are still affected.
@@ -857,8 +888,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
   - alert: EtcdWriteLatencyBudgetBurn
     expr: |-
@@ -878,8 +909,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 - name: etcd-probe-upkeep
   rules:
   # Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
@@ -903,8 +934,8 @@ groups:
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database is at {{ $value | humanizePercentage }} of its quota.
         Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The 15m window suppresses the alert once the growth has stopped.
   - alert: EtcdDatabaseFillingUp
     expr: |-
@@ -924,8 +955,8 @@ groups:
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
         Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
   - alert: EtcdDatabaseGrowing
     expr: |-
@@ -945,8 +976,8 @@ groups:
         Cluster {{ $labels.etcd_cluster }}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
         Do now: Check that compaction runs. If it does, find the client whose data grows.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdWatchStarved
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -961,8 +992,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Configure a separate HTTP listener, as the runbook describes.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStarved{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStarved{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdLearnerLagging
     expr: |-
       max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
@@ -981,8 +1012,8 @@ groups:
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries behind (threshold 5000){{ else }}has been a learner for an hour{{ end }}.
         Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLearnerLagging?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLearnerLagging{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLearnerLagging?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLearnerLagging{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The time until the first expiry in a member's chain, which includes its own certificate, and until that of the exporter's certificate.
   # An isolated exporter may still report one that has been renewed.
   - record: etcd_endpoint:etcd_probe_certificate_remaining:seconds
@@ -1017,8 +1048,8 @@ groups:
         Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} expires in {{ $value | humanizeDuration }}.
         Do now: Renew it, as the runbook describes for your platform.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdCertificateExpiring
     expr: |-
       etcd_endpoint:etcd_probe_certificate_remaining:seconds < 2592000 and on (etcd_cluster) etcd_probe_endpoint_configured
@@ -1033,8 +1064,8 @@ groups:
         Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} expires in {{ $value | humanizeDuration }}.
         Do now: Renew it, as the runbook describes for your platform.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
   # on every node.
   # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
@@ -1053,8 +1084,8 @@ groups:
         Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup matching {{ $labels.pattern }} is {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches {{ $labels.pattern }}{{ else }}the exporter cannot list {{ $labels.pattern }}{{ end }}.
         Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupOld?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupOld{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupOld?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupOld{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdBackupSmall
     expr: |-
       max by (etcd_cluster, pattern) (etcd_probe_backup_newest_size_bytes > 0)
@@ -1069,5 +1100,5 @@ groups:
         Cluster {{ $labels.etcd_cluster }}: the newest backup matching {{ $labels.pattern }} is {{ $value | humanizePercentage }} of the usual size.
         Do now: Verify the checksum of the latest backup of the cluster. If it is wrong, take a new backup.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupSmall?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupSmall{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupSmall?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupSmall{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'

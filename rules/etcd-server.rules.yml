@@ -37,8 +37,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # In the last 90s, over 99.5% of the fsyncs were within the first bucket bound at or above the paging threshold, and their mean was not above
   # that threshold. If 90s hold only one scrape, the last two are used. A disk that completes no fsync does not count as fast.
   - record: instance:etcd_disk_wal_fsync:recently_fast
@@ -67,8 +67,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
   - alert: EtcdBackendCommitSlow
     expr: |-
@@ -90,8 +90,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The same as instance:etcd_disk_wal_fsync:recently_fast, for backend commits.
   - record: instance:etcd_disk_backend_commit:recently_fast
     expr: |-
@@ -118,8 +118,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
   # fsync adds no sample to the histogram, so the latency alerts cannot see it.
   # The member must have had a leader for the whole range, because after a partition heals, it sees the leader a few seconds before entries
@@ -145,8 +145,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdProbeBucketsMissing
     expr: |-
       label_replace(label_join(
@@ -162,8 +162,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
         Do now: Enable classic histograms in the scrape job, as the runbook describes.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeBucketsMissing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeBucketsMissing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The 4m range is shorter than the "for" duration, so a single stall does not fire.
   - alert: EtcdHeartbeatsLate
     expr: |-
@@ -182,8 +182,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
   - alert: EtcdPeerNetworkSlow
     expr: |-
@@ -205,8 +205,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdWatchersSlow
     expr: |-
       label_replace(label_join(
@@ -223,8 +223,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has had slow watchers or pending watch events for 15 minutes (currently {{ $value | printf "%.0f" }}).
         Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchersSlow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchersSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
   # etcd_server_has_leader selects the members.
   - alert: EtcdOpenFilesHigh
@@ -242,8 +242,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) is using {{ $value | humanizePercentage }} of the file descriptors available for client connections.
         Do now: Find the client that holds the most connections (ss -tn on the node), and fix it.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdOpenFilesHigh{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdOpenFilesHigh{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The series is created on the first failure, which increase() cannot detect.
   - alert: EtcdSnapshotSendFailing
     expr: |-
@@ -261,8 +261,8 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
   - alert: EtcdDatabaseQuotaLow
     expr: |-
@@ -279,8 +279,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at {{ $value | humanizePercentage }} of its quota.
         Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseQuotaLow{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseQuotaLow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if a member's database file has almost reached its quota. Skipped while the probe-based rule applies to the same endpoint.
   - alert: EtcdDatabaseFillingUp
     expr: |-
@@ -298,8 +298,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at {{ $value | humanizePercentage }} of its quota.
         Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Warns if the growth rates of both the last hour and the last 15m would reach the quota soon. Skipped if the exporter reports the quota.
   - alert: EtcdDatabaseFillingUp
     expr: |-
@@ -318,8 +318,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
         Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
   - alert: EtcdDatabaseGrowing
     expr: |-
@@ -340,8 +340,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
         Do now: Check that compaction runs. If it does, find the client whose data grows.
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdDatabaseFragmented
     expr: |-
       label_replace(label_join(
@@ -360,5 +360,5 @@ groups:
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-      runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
-      dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'

@@ -29,7 +29,7 @@ spec:
       targetMatch:
         - { name: alertname, matchType: "=", value: "EtcdTermDivergence" }
         - { name: etcd_cluster, matchType: "!=", value: "" }
-    - equal: ["alertname","cluster","job","instance"]
+    - equal: ["alertname","cluster","job","instance","namespace","pod","node","etcd_cluster","etcd_member"]
       sourceMatch:
         - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdBackendCommitSlow" }
         - { name: severity, matchType: "=", value: "critical" }

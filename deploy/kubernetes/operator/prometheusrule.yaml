@@ -4,8 +4,9 @@
 # These critical alerts page, by group. Warnings open a ticket.
 #   etcd-probe-exporter       EtcdClusterNotMonitored, EtcdDiskSpaceLow
 #   etcd-probe-outage         EtcdClusterWritesFailing, EtcdClusterReadsFailing, EtcdQuorumLost, EtcdNoLeader
-#                             EtcdEndpointWriteStalled, EtcdDiskStalled, EtcdEndpointReadStalled, EtcdLeaseFailing
-#                             EtcdSplitBrain, EtcdConsistencyViolation, EtcdAlarmNoSpace, EtcdAlarmCorrupt
+#                             EtcdProbeExporterMisconfigured, EtcdEndpointWriteStalled, EtcdDiskStalled, EtcdEndpointReadStalled
+#                             EtcdLeaseFailing, EtcdSplitBrain, EtcdConsistencyViolation, EtcdAlarmNoSpace
+#                             EtcdAlarmCorrupt
 #   etcd-probe-endpoint       EtcdWatchStalled
 #   etcd-probe-error-budget   EtcdWriteErrorBudgetBurn, EtcdWriteLatencyBudgetBurn
 #   etcd-probe-upkeep         EtcdDatabaseFillingUp, EtcdCertificateExpiring
@@ -63,8 +64,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }} is no longer monitored and may be down: the scrapes of all its exporters have failed for 3 minutes.
           Do now: Check etcd first, with etcd-probe-exporter check or etcdctl endpoint health from another host. Then bring the exporter back.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterNotMonitored?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterNotMonitored{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterNotMonitored?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterNotMonitored{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # Exporters that probed a member in the last hour that none probes now, unless the cluster's voting members are all probed.
     - record: instance:etcd_probe_member:unprobed
       expr: |-
@@ -97,7 +98,7 @@ spec:
           {{ if $labels.instance }}Exporter {{ $labels.instance }} (job {{ $labels.job }}) has been down for 5 minutes{{ else }}Prometheus has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire.
           Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterDown{{ else }}etcd-probe-exporter runbook EtcdProbeExporterDown{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # The range bridges restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are
     # expected.
     # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count.
@@ -122,7 +123,7 @@ spec:
           Job {{ $labels.job }}{{ with $labels.service }}, service {{ . }}{{ end }}{{ with $labels.exporter_namespace }}, namespace {{ . }}{{ end }}: Prometheus has had no metrics from {{ $value }} shard(s) for at least 5 minutes, so their clusters are not monitored.
           Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeShardMissing{{ else }}etcd-probe-exporter runbook EtcdProbeShardMissing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # The totals also differ during a rolling update that changes the number of shards.
     - alert: EtcdProbeShardsDisagree
       expr: |-
@@ -141,7 +142,7 @@ spec:
           Job {{ $labels.job }}{{ with $labels.service }}, service {{ . }}{{ end }}{{ with $labels.exporter_namespace }}, namespace {{ . }}{{ end }}: the exporters have used {{ $value }} different values of --total-shards for 30 minutes, so clusters may be probed twice or not at all.
           Do now: Complete or roll back the rollout, so that all shards run with the same --total-shards.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeShardsDisagree{{ else }}etcd-probe-exporter runbook EtcdProbeShardsDisagree{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # An exporter that stops evaluating keeps its counters and drops its gauges. One that stops probing drops the results that have expired.
     # The alerts on those gauges then resolve after keep_firing_for, so this alert must fire sooner.
     - alert: EtcdProbeStale
@@ -162,8 +163,8 @@ spec:
           Exporter {{ $labels.instance }} has had no current probe result for endpoint {{ $labels.etcd_endpoint }} (cluster {{ $labels.etcd_cluster }}) for 1 minute. Its alerts may resolve although an outage continues.
           Do now: Double the exporter's CPU limit if it is throttled, or else restart the exporter.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeStale?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeStale{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeStale?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeStale{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     - alert: EtcdProbeInternalError
       expr: |-
         sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total[15m])) > 0
@@ -178,7 +179,7 @@ spec:
           Exporter {{ $labels.instance }} reported internal errors in the last 15 minutes (component: {{ $labels.where }}).
           Do now: Report the error from the exporter's log output as a bug. etcd needs no action.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeInternalError{{ else }}etcd-probe-exporter runbook EtcdProbeInternalError{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     - alert: EtcdProbeConfigRefused
       expr: |-
         max by (job, instance) (etcd_probe_exporter_config_last_reload_successful) == 0
@@ -193,7 +194,7 @@ spec:
           Exporter {{ $labels.instance }} kept its previous configuration, and cannot restart with the invalid file.
           Do now: Correct the errors listed in the exporter's log output.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeConfigRefused{{ else }}etcd-probe-exporter runbook EtcdProbeConfigRefused{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
     # so the in-flight gauge is checked too.
     # The p90 is interpolated, so the recent p99 must reach the next bucket bound, or the mean must exceed the threshold. The 5m range is
@@ -217,7 +218,7 @@ spec:
           Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than 25ms in the last 30 minutes, or a write is blocked.
           Do now: Find the other processes that write to the disk of that node, and stop them or move them to another disk.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeDiskSlow{{ else }}etcd-probe-exporter runbook EtcdProbeDiskSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # The free fraction of the file system that holds etcd's data. Requires disk.path.
     - record: instance:etcd_probe_disk_free:ratio
       expr: |-
@@ -246,7 +247,7 @@ spec:
           Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free.
           Do now: Free up space or expand the file system. Do not delete files in etcd's data directory.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdDiskSpaceLow{{ else }}etcd-probe-exporter runbook EtcdDiskSpaceLow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     - alert: EtcdDiskSpaceLow
       expr: |-
         instance:etcd_probe_disk_free:ratio < 0.1 and on (job, instance) etcd_probe_disk_free_bytes
@@ -262,7 +263,7 @@ spec:
           Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free.
           Do now: Free up space or expand the file system. Do not delete files in etcd's data directory.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdDiskSpaceLow{{ else }}etcd-probe-exporter runbook EtcdDiskSpaceLow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     # Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
     # A shard without clusters has no probe histograms.
     - alert: EtcdProbeBucketsMissing
@@ -280,7 +281,7 @@ spec:
           Exporter {{ $labels.instance }} has no classic histogram buckets in Prometheus, which the write latency alerts need.
           Do now: Enable classic histograms in the scrape job, as the runbook describes.
         runbook_url: '{{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ else }}etcd-probe-exporter runbook EtcdProbeBucketsMissing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
   # Names and IDs for the other groups. This group has no alerts.
   - name: etcd-probe-identity
     rules:
@@ -369,6 +370,12 @@ spec:
         )
       labels:
         reason: single_scrape
+    # Failures that are due only to the exporter's own user or configuration say nothing about etcd. EtcdProbeExporterMisconfigured pages instead.
+    - record: instance:etcd_probe_failure:ignored
+      expr: |-
+        group by (job, instance, etcd_cluster, operation) (etcd_probe_cluster_success and on (job, instance, etcd_cluster) etcd_probe_cluster_exporter_misconfigured == 1)
+      labels:
+        reason: misconfigured
     # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
     # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
     # consistency violation, because its step could change a member.
@@ -402,8 +409,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterWritesFailing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterWritesFailing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if the latest linearizable read failed on all endpoints.
     - alert: EtcdClusterReadsFailing
       expr: |-
@@ -423,8 +430,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterReadsFailing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterReadsFailing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if fewer than a majority of the voting members can participate in quorum. An exporter that cannot reach a member underestimates
     # the failure tolerance, so the highest negative value is reported.
     - alert: EtcdQuorumLost
@@ -445,15 +452,15 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdQuorumLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdQuorumLost{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdQuorumLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdQuorumLost{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if no majority of the members agrees on a leader. The gauge disappears if the members respond but deny Status, so the last two lines
     # drop it once a later scrape shows a successful linearizable read, which needs a leader.
     - alert: EtcdNoLeader
       expr: |-
         max by (etcd_cluster) (
           etcd_probe_cluster_has_leader == 0
-            unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="get",reason="isolated"}
+            unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="get",reason!="single_scrape"}
             unless on (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"} == 1
               and timestamp(etcd_probe_cluster_success{operation="get"}) > ignoring (operation) group_left () timestamp(etcd_probe_cluster_has_leader))
         )
@@ -469,8 +476,30 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdNoLeader{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdNoLeader{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+    # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
+    # It does not page if another exporter is known to monitor the same cluster.
+    - alert: EtcdProbeExporterMisconfigured
+      expr: |-
+        max by (etcd_cluster) (
+          etcd_probe_cluster_exporter_misconfigured == 1
+            unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"}
+        )
+      for: 30s
+      keep_firing_for: 2m
+      labels:
+        severity: critical
+        namespace: kube-system
+      annotations:
+        summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
+        description: >-
+          Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. The exporter sees no fault in etcd.
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdProbeExporterMisconfigured" | query }}{{ .Labels.first_step }}{{ else }}Correct the exporter's user, certificates or endpoints, as its status page describes. Do not restart etcd.{{ end }}
+        diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdProbeExporterMisconfigured" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterMisconfigured?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeExporterMisconfigured{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # For how long writes through a reachable member have been stalled, by kind. EtcdEndpointWriteStalled explains the kinds. The other operands
     # are for exporters before 1.1.
     - record: instance:etcd_probe_endpoint_stall:seconds
@@ -487,7 +516,7 @@ spec:
           instance:etcd_probe_endpoint_stall:seconds{kind!~"in_flight|defragmentation"} unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
             or instance:etcd_probe_endpoint_stall:seconds{kind="recurring"}
             or instance:etcd_probe_endpoint_stall:seconds{kind="in_flight"} > 3 unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} == 0
-        ) unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds
+        ) and on (job, instance, etcd_cluster) (etcd_probe_endpoint_configured unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds)
     # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
     #   disk             Puts time out, and the member's WAL is blocked.
     #   apply            Puts time out, and the member does not apply committed entries.
@@ -519,8 +548,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
     # its WAL if nothing is committed.
     - alert: EtcdDiskStalled
@@ -544,8 +573,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if only linearizable reads through an endpoint time out. An endpoint has one state at a time.
     - alert: EtcdEndpointReadStalled
       expr: |-
@@ -565,8 +594,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointReadStalled{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointReadStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if at least three keep-alives in a row have failed, although writes succeed. The series disappears afterward, so a successful
     # keep-alive ends the condition.
     - alert: EtcdLeaseFailing
@@ -588,8 +617,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages at once when the exporter has conclusive evidence of a split brain. The description lists the kinds.
     - alert: EtcdSplitBrain
       expr: |-
@@ -605,8 +634,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
     - alert: EtcdConsistencyViolation
       expr: |-
@@ -622,8 +651,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdConsistencyViolation" | query }}{{ .Labels.first_step }}{{ else }}Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdConsistencyViolation" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Active alarms, with the name and node of the member if it is probed.
     - record: etcd_member:etcd_probe_member_alarm:info
       expr: |-
@@ -648,8 +677,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmNoSpace" | query }}{{ .Labels.first_step }}{{ else }}Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmNoSpace" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmNoSpace{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmNoSpace{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The same for the CORRUPT alarm.
     - alert: EtcdAlarmCorrupt
       expr: |-
@@ -667,8 +696,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmCorrupt" | query }}{{ .Labels.first_step }}{{ else }}Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdAlarmCorrupt" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmCorrupt?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmCorrupt{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmCorrupt?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdAlarmCorrupt{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - name: etcd-probe-cluster
     rules:
     # For annotations: the first step of exporters before 1.1, which have no diagnosis.
@@ -706,8 +735,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdSplitBrain
       expr: |-
         max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
@@ -723,8 +752,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdStaleLeader
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -747,8 +776,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdStaleLeader{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdStaleLeader{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
     # The 4m range is shorter than the "for" duration, so a single burst does not fire. The term is absent for a moment after an election.
     - alert: EtcdFrequentLeaderChanges
@@ -772,8 +801,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFrequentLeaderChanges{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFrequentLeaderChanges{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdTermDivergence
       expr: |-
         max by (etcd_cluster) (etcd_probe_cluster_term_spread) > 0
@@ -789,8 +818,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdTermDivergence{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdTermDivergence{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdMemberListMismatch
       expr: |-
         max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (job, instance, etcd_cluster) instance:etcd_probe_failure:ignored{reason="isolated"}) > 0
@@ -805,8 +834,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}: {{ $value }}).
           Do now: Run etcd-probe-exporter check to see which members are affected.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdMemberListMismatch?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdMemberListMismatch{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdMemberListMismatch?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdMemberListMismatch{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdVersionsDiffer
       expr: |-
         count by (etcd_cluster) (max by (etcd_cluster, version) (etcd_probe_member_info{version!=""})) > 1
@@ -822,8 +851,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdVersionsDiffer{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdVersionsDiffer{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - name: etcd-probe-endpoint
     rules:
     # Pages if requests through an endpoint succeed, but its watch events keep missing the probe timeout.
@@ -845,8 +874,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStalled{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdProbeExporterIsolated
       expr: |-
         count by (job, instance, etcd_cluster) (group by (job, instance, etcd_cluster, etcd_endpoint) (instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}))
@@ -862,10 +891,10 @@ spec:
           Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed for 5 minutes, but the same members respond to another exporter.
           Do now: Check this exporter's network path, credentials and CPU limit. Do not restart etcd.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterIsolated?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeExporterIsolated{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterIsolated?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeExporterIsolated{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down. A member without a leader counts
-    # unless the whole cluster is known to have none.
+    # unless the whole cluster is known to have none. The last line drops an exporter for which EtcdProbeExporterMisconfigured pages.
     - alert: EtcdEndpointDown
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -874,6 +903,7 @@ spec:
               or etcd_probe_endpoint_state{state="no_leader"} == 1 unless on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 0
           ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"}
+            unless on (job, instance, etcd_cluster) (etcd_probe_cluster_exporter_misconfigured == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"})
         )
       for: 5m
       keep_firing_for: 2m
@@ -887,8 +917,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointDown{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointDown{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdLeaseFailing
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble=~"ended_early|never_ends"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -904,8 +934,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdLargePacketsLost
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_large_values_lost == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -921,8 +951,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLargePacketsLost{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLargePacketsLost{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Recorded because the alert reads a 9m range of it. The second operand supports exporter 0.1, which has no put_excess histogram.
     - record: etcd_endpoint:etcd_probe_put_slow:ratio5m
       expr: |-
@@ -951,8 +981,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeSlowWrites{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeSlowWrites{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
   - name: etcd-probe-budget-sources
     rules:
@@ -984,13 +1014,13 @@ spec:
           / sum by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]))
           * on (job, instance, etcd_cluster) group_right () topk by (job, instance, etcd_cluster) (1, group by (job, instance, etcd_cluster, cluster_id) (etcd_probe_target_success_timestamp_seconds{cluster_id!=""}))
           unless on (etcd_cluster, cluster_id) last_over_time(cluster_id:etcd_probe_shared:info[7d])
-    # The exporters whose writes burn the budgets. An exporter does not count if it is isolated, or if its fraction of bad writes is over four
-    # times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often as any that is
-    # still running, or it could miss intermittent stalls.
+    # The exporters whose writes burn the budgets. An exporter does not count if it is isolated or misconfigured, or if its fraction of bad
+    # writes is over four times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often
+    # as any that is still running, or it could miss intermittent stalls.
     - record: instance:etcd_probe_puts:counted
       expr: |-
         group by (job, instance, etcd_cluster) (etcd_probe_cluster_attempts_total{operation="put"})
-          unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
+          unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason=~"isolated|misconfigured",operation="put"}
           unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio1h > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
             instance:etcd_probe_bad_puts:ratio1h and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]) and etcd_probe_cluster_attempts_total)
@@ -998,14 +1028,14 @@ spec:
     # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison.
     - record: instance:etcd_probe_puts:counted5m
       expr: |-
-        instance:etcd_probe_puts:counted
+        instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
           unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio5m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
             instance:etcd_probe_bad_puts:ratio5m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]) and etcd_probe_cluster_attempts_total)
           )
     - record: instance:etcd_probe_puts:counted30m
       expr: |-
-        instance:etcd_probe_puts:counted
+        instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
           unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio30m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
             instance:etcd_probe_bad_puts:ratio30m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]) and etcd_probe_cluster_attempts_total)
@@ -1063,8 +1093,10 @@ spec:
     # scrape, the 5m range is used.
     - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
       expr: |-
-        max by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m)
-          or etcd_cluster:etcd_probe_cluster_put_failures:increase5m
+        max by (etcd_cluster) (
+          (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) or increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+            and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m
+        )
     - record: etcd_cluster:etcd_probe_cluster_put_failures:increase10m
       expr: |-
         max by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[10m]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted30m)
@@ -1099,8 +1131,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
     - alert: EtcdWriteErrorBudgetBurn
       expr: |-
@@ -1121,8 +1153,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
     # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
     # four seconds every five minutes. No write fails and no endpoint changes state, but clients are still affected.
@@ -1145,8 +1177,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
     - alert: EtcdWriteLatencyBudgetBurn
       expr: |-
@@ -1167,8 +1199,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - name: etcd-probe-upkeep
     rules:
     # Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
@@ -1193,8 +1225,8 @@ spec:
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database is at {{ $value | humanizePercentage }} of its quota.
           Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The 15m window suppresses the alert once the growth has stopped.
     - alert: EtcdDatabaseFillingUp
       expr: |-
@@ -1215,8 +1247,8 @@ spec:
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
           Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
     - alert: EtcdDatabaseGrowing
       expr: |-
@@ -1237,8 +1269,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
           Do now: Check that compaction runs. If it does, find the client whose data grows.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdWatchStarved
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds >= 0.5) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
@@ -1254,8 +1286,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Configure a separate HTTP listener, as the runbook describes.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStarved{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStarved{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdLearnerLagging
       expr: |-
         max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
@@ -1275,8 +1307,8 @@ spec:
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries behind (threshold 5000){{ else }}has been a learner for an hour{{ end }}.
           Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLearnerLagging?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLearnerLagging{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLearnerLagging?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLearnerLagging{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The time until the first expiry in a member's chain, which includes its own certificate, and until that of the exporter's certificate.
     # An isolated exporter may still report one that has been renewed.
     - record: etcd_endpoint:etcd_probe_certificate_remaining:seconds
@@ -1312,8 +1344,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} expires in {{ $value | humanizeDuration }}.
           Do now: Renew it, as the runbook describes for your platform.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdCertificateExpiring
       expr: |-
         etcd_endpoint:etcd_probe_certificate_remaining:seconds < 2592000 and on (etcd_cluster) etcd_probe_endpoint_configured
@@ -1329,8 +1361,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} expires in {{ $value | humanizeDuration }}.
           Do now: Renew it, as the runbook describes for your platform.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdCertificateExpiring{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
     # on every node.
     # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
@@ -1350,8 +1382,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup matching {{ $labels.pattern }} is {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches {{ $labels.pattern }}{{ else }}the exporter cannot list {{ $labels.pattern }}{{ end }}.
           Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupOld?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupOld{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupOld?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupOld{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdBackupSmall
       expr: |-
         max by (etcd_cluster, pattern) (etcd_probe_backup_newest_size_bytes > 0)
@@ -1367,8 +1399,8 @@ spec:
           Cluster {{ $labels.etcd_cluster }}: the newest backup matching {{ $labels.pattern }} is {{ $value | humanizePercentage }} of the usual size.
           Do now: Verify the checksum of the latest backup of the cluster. If it is wrong, take a new backup.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupSmall?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupSmall{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackupSmall?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackupSmall{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - name: etcd-server
     rules:
     # Warns if the p99 of a member's WAL fsyncs over 5m is above the threshold.
@@ -1395,8 +1427,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # In the last 90s, over 99.5% of the fsyncs were within the first bucket bound at or above the paging threshold, and their mean was not above
     # that threshold. If 90s hold only one scrape, the last two are used. A disk that completes no fsync does not count as fast.
     - record: instance:etcd_disk_wal_fsync:recently_fast
@@ -1426,8 +1458,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The guard drops a p99 that is high only through interpolation, as for fsyncs.
     - alert: EtcdBackendCommitSlow
       expr: |-
@@ -1450,8 +1482,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The same as instance:etcd_disk_wal_fsync:recently_fast, for backend commits.
     - record: instance:etcd_disk_backend_commit:recently_fast
       expr: |-
@@ -1479,8 +1511,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
     # fsync adds no sample to the histogram, so the latency alerts cannot see it.
     # The member must have had a leader for the whole range, because after a partition heals, it sees the leader a few seconds before entries
@@ -1507,8 +1539,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdProbeBucketsMissing
       expr: |-
         label_replace(label_join(
@@ -1525,8 +1557,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
           Do now: Enable classic histograms in the scrape job, as the runbook describes.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeBucketsMissing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeBucketsMissing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The 4m range is shorter than the "for" duration, so a single stall does not fire.
     - alert: EtcdHeartbeatsLate
       expr: |-
@@ -1546,8 +1578,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The guard drops a p99 that is high only through interpolation, as for fsyncs.
     - alert: EtcdPeerNetworkSlow
       expr: |-
@@ -1570,8 +1602,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdWatchersSlow
       expr: |-
         label_replace(label_join(
@@ -1589,8 +1621,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has had slow watchers or pending watch events for 15 minutes (currently {{ $value | printf "%.0f" }}).
           Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchersSlow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchersSlow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
     # etcd_server_has_leader selects the members.
     - alert: EtcdOpenFilesHigh
@@ -1609,8 +1641,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) is using {{ $value | humanizePercentage }} of the file descriptors available for client connections.
           Do now: Find the client that holds the most connections (ss -tn on the node), and fix it.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdOpenFilesHigh{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdOpenFilesHigh{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The series is created on the first failure, which increase() cannot detect.
     - alert: EtcdSnapshotSendFailing
       expr: |-
@@ -1629,8 +1661,8 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
     - alert: EtcdDatabaseQuotaLow
       expr: |-
@@ -1648,8 +1680,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at {{ $value | humanizePercentage }} of its quota.
           Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseQuotaLow{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseQuotaLow{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if a member's database file has almost reached its quota. Skipped while the probe-based rule applies to the same endpoint.
     - alert: EtcdDatabaseFillingUp
       expr: |-
@@ -1668,8 +1700,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at {{ $value | humanizePercentage }} of its quota.
           Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Warns if the growth rates of both the last hour and the last 15m would reach the quota soon. Skipped if the exporter reports the quota.
     - alert: EtcdDatabaseFillingUp
       expr: |-
@@ -1689,8 +1721,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
           Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
     - alert: EtcdDatabaseGrowing
       expr: |-
@@ -1712,8 +1744,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
           Do now: Check that compaction runs. If it does, find the client whose data grows.
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdDatabaseFragmented
       expr: |-
         label_replace(label_join(
@@ -1733,5 +1765,5 @@ spec:
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
-        runbook_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
-        dashboard_url: '{{ range printf "etcd:exporter:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'

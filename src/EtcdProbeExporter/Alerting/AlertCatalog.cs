@@ -63,6 +63,7 @@ internal static class AlertCatalog
     public static readonly Alert DiskSpaceLowPage = Get("EtcdDiskSpaceLow", "page");
     public static readonly Alert DiskSpaceLowTicket = Get("EtcdDiskSpaceLow", "ticket");
     public static readonly Alert OpenFilesHigh = Get("EtcdOpenFilesHigh");
+    public static readonly Alert ExporterMisconfigured = Get("EtcdProbeExporterMisconfigured");
     public static readonly Alert ProbeStale = Get("EtcdProbeStale");
     public static readonly Alert ProbeInternalError = Get("EtcdProbeInternalError");
     public static readonly Alert ConfigRefused = Get("EtcdProbeConfigRefused");

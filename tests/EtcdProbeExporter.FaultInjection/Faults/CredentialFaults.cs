@@ -7,6 +7,10 @@ namespace EtcdProbeExporter.FaultInjection.Faults;
 /// <summary>Faults that rotate certificates and passwords, or enable authentication.</summary>
 internal static class CredentialFaults
 {
+    /// <summary>A rejected token can also be a fault in etcd, so the alerts for an outage may fire too.</summary>
+    private static readonly string[] RejectedUserPages =
+        ["EtcdProbeExporterMisconfigured", "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"];
+
     public static IReadOnlyList<Fault> All { get; } =
     [
         new("client certificate rotated", 2, s => RotateCertificateAsync(s, () => s.Cluster.Credentials.RotateClientCertificate()))
@@ -30,15 +34,14 @@ internal static class CredentialFaults
             SecurityModes = [SecurityMode.Auth],
             IsMomentary = true,
             // etcd has the new password a few seconds before the exporter does.
-            Alerts = new FaultAlerts([], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], []),
+            Alerts = new FaultAlerts([], RejectedUserPages, []),
         },
         new("auth enabled", 2, EnableAuthAsync)
         {
             SecurityModes = [SecurityMode.Plain],
             IsExclusive = true,
             EnablesAuth = true,
-            Alerts = new FaultAlerts(
-                [], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], ["EtcdEndpointDown"]),
+            Alerts = new FaultAlerts(["EtcdProbeExporterMisconfigured"], RejectedUserPages, []),
         },
     ];
 

@@ -93,6 +93,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         var (pages, because) = (alerts.Where(alert => alert.Pages).ToList(), $"of the scorecard, with {deployment.Name}");
         alerts.Where(alert => alert.After <= TimeSpan.Zero || alert.Name == row.MustNotFire || alert.Team == Deployment.OtherTeam).Should()
             .BeEmpty(because);
+        alerts.Where(alert => row.IsOnlyAlert && alert.Name != row.Page?.Alert).Should().BeEmpty(because);
         if (row.MustWarn is not null)
         {
             alerts.Select(alert => alert.Name).Should().Contain(row.MustWarn, because);

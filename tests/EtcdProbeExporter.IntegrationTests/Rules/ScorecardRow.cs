@@ -46,6 +46,10 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             Recording = "calm",
             Edit = series => series.IsMember ? [series.FailScrapes()] : series.ReplaceWithFailingTarget(),
         },
+        new(
+            "role-revoked",
+            "The exporter's user loses its role",
+            new("EtcdProbeExporterMisconfigured", 45, "grant-permission .*/etcd-probe/", ChangesMember)) { IsOnlyAlert = true },
 
         new("calm", "No fault"),
         new("disk-hiccup", "fdatasync takes 600 ms on one follower for 10s, once"),
@@ -91,6 +95,9 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     public string? MustWarn { get; init; }
 
     public string? MustNotFire { get; init; }
+
+    /// <summary>Whether no alert other than <see cref="Page"/> may fire.</summary>
+    public bool IsOnlyAlert { get; init; }
 
     /// <summary>The page, or null for none, in each deployment that lacks the evidence for <see cref="Page"/>.</summary>
     public Dictionary<Deployment, RequiredPage?> Exceptions { get; } = [];

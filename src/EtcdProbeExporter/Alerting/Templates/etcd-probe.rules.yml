@@ -109,6 +109,12 @@ groups:
           )
         labels:
           reason: single_scrape
+      # Failures that are due only to the exporter's own user or configuration say nothing about etcd. EtcdProbeExporterMisconfigured pages instead.
+      - record: instance:etcd_probe_failure:ignored
+        expr: |-
+          group by (${exporter_labels, operation}) (etcd_probe_cluster_success{${probe_selector}} and on (${exporter_labels}) etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1)
+        labels:
+          reason: misconfigured
       # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
       # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
       # consistency violation, because its step could change a member.
@@ -184,7 +190,7 @@ groups:
         expr: |-
           max by (${cluster_labels}) (
             etcd_probe_cluster_has_leader{${probe_selector}} == 0
-              unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="get",reason="isolated"}
+              unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="get",reason!="single_scrape"}
               unless on (${exporter_labels}) (etcd_probe_cluster_success{${probe_selector},operation="get"} == 1
                 and timestamp(etcd_probe_cluster_success{${probe_selector},operation="get"}) > ignoring (operation) group_left () timestamp(etcd_probe_cluster_has_leader{${probe_selector}}))
           )
@@ -199,6 +205,26 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
+      # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
+      # It does not page if another exporter is known to monitor the same cluster.
+      - alert: EtcdProbeExporterMisconfigured
+        expr: |-
+          max by (${cluster_labels}) (
+            etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1
+              unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated"}
+          )
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. The
+            exporter sees no fault in etcd.
+            Do now: ${explained_step_or_default}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Correct the exporter's user, certificates or endpoints, as its status page describes. Do not restart etcd."
       # For how long writes through a reachable member have been stalled, by kind. EtcdEndpointWriteStalled explains the kinds. The other operands
       # are for exporters before 1.1.
       - record: instance:etcd_probe_endpoint_stall:seconds
@@ -589,7 +615,7 @@ groups:
         first_steps:
           otherwise: "Read the failure reasons on this exporter's status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert."
       # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down. A member without a leader counts
-      # unless the whole cluster is known to have none.
+      # unless the whole cluster is known to have none. The last line drops an exporter for which EtcdProbeExporterMisconfigured pages.
       - alert: EtcdEndpointDown
         expr: |-
           max by (${alert_labels}) (
@@ -598,6 +624,7 @@ groups:
                 or etcd_probe_endpoint_state{${probe_selector},state="no_leader"} == 1 unless on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_cluster_has_leader{${probe_selector}}) == 0
             ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated"}
+              unless on (${exporter_labels}) (etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1 unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated"})
           )
         for: 5m
         labels:
@@ -740,13 +767,13 @@ groups:
             / sum by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]))
             * on (${exporter_labels}) group_right () topk by (${exporter_labels}) (1, group by (${exporter_labels, cluster_id}) (etcd_probe_target_success_timestamp_seconds{${probe_selector},cluster_id!=""}))
             unless on (${cluster_labels, cluster_id}) last_over_time(cluster_id:etcd_probe_shared:info[7d])
-      # The exporters whose writes burn the budgets. An exporter does not count if it is isolated, or if its fraction of bad writes is over four
-      # times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often as any that is
-      # still running, or it could miss intermittent stalls.
+      # The exporters whose writes burn the budgets. An exporter does not count if it is isolated or misconfigured, or if its fraction of bad
+      # writes is over four times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often
+      # as any that is still running, or it could miss intermittent stalls.
       - record: instance:etcd_probe_puts:counted
         expr: |-
           group by (${exporter_labels}) (etcd_probe_cluster_attempts_total{${probe_selector},operation="put"})
-            unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
+            unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason=~"isolated|misconfigured",operation="put"}
             unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio1h > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
               instance:etcd_probe_bad_puts:ratio1h and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h])
                 > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]) and etcd_probe_cluster_attempts_total{${probe_selector}})

@@ -42,7 +42,7 @@ internal static class ClusterCauses
     };
 
     public static readonly Cause ExporterMisconfigured =
-        new("exporter_misconfigured", AlertCatalog.ClusterReadsFailing, RemediationAction.Investigate)
+        new("exporter_misconfigured", AlertCatalog.ExporterMisconfigured, RemediationAction.Investigate)
         {
             RequiredEvidence = "Every failure is due to the exporter's user, certificates, scheme or port, and etcd shows no fault.",
             PresentTense = "is not fully monitored because of the exporter's own user or configuration",
