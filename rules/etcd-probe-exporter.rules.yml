@@ -8,35 +8,46 @@
 groups:
 - name: etcd-probe-exporter
   rules:
+  # The next four series serve EtcdClusterNotMonitored. Some read their own previous value, so they last as long as their condition does.
+  # When a target in an exporter's job appeared, if all of its scrapes have failed. It may be a new pod that cannot start.
+  - record: instance:etcd_probe_failed_start:timestamp
+    expr: |-
+      min by (job, namespace, service, instance) (last_over_time(instance:etcd_probe_failed_start:timestamp[5m]) or timestamp(up))
+        and on (job, instance) up == 0
+        and on (job) last_over_time(etcd_probe_exporter_build_info[7d])
+        unless on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])
   # When each exporter last reported each of its clusters, and last reported anything (the series without etcd_cluster). The second operand
-  # keeps those times for as long as the exporter's scrapes fail. The third keeps them after its target has disappeared, while its job has a
-  # failing target that has never been scraped. That is likely its replacement, such as a new pod that cannot start.
+  # keeps those times while the exporter's scrapes fail. The third keeps them after its target has disappeared, while a likely replacement
+  # fails. That is a target that appeared no more than ten minutes before the exporter's last scrape.
   - record: instance:etcd_probe_scrape:timestamp
     expr: |-
-      max by (job, instance, etcd_cluster, cluster_id) (
+      max without (etcd_endpoint, operation, working, source, version, revision) (
         timestamp(etcd_probe_target_success_timestamp_seconds{etcd_endpoint=""})
           or on (job, instance, etcd_cluster) timestamp(etcd_probe_endpoint_configured) or timestamp(etcd_probe_exporter_build_info)
+      ) or on (job, instance, etcd_cluster, cluster_id) (
+        last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up == 0
+          or (last_over_time(instance:etcd_probe_scrape:timestamp[5m]) unless on (job, instance) up)
+            < on (job, namespace, service) group_left () 600 + max by (job, namespace, service) (instance:etcd_probe_failed_start:timestamp)
       )
-        or last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up == 0
-        or (last_over_time(instance:etcd_probe_scrape:timestamp[5m]) unless on (job, instance) up)
-          and on (job) (up == 0 unless on (job, instance) last_over_time(instance:etcd_probe_scrape:timestamp[6h]))
   # The clusters that each exporter had in its last successful scrape. A cluster that was removed from its configuration is not among them.
   - record: instance:etcd_probe_cluster:assigned
     expr: |-
-      group by (job, instance, etcd_cluster, cluster_id) (
-        instance:etcd_probe_scrape:timestamp{etcd_cluster!=""} >= on (job, instance) group_left () max by (job, instance) (instance:etcd_probe_scrape:timestamp)
-      )
-  # Those of the exporters that are still scraped.
+      instance:etcd_probe_scrape:timestamp{etcd_cluster!=""}
+        >= ignoring (etcd_cluster, cluster_id) group_left () max without (etcd_cluster, cluster_id) (instance:etcd_probe_scrape:timestamp)
+  # Those of the exporters that are still scraped. A restore can change a cluster's ID, so its earlier IDs are kept.
   - record: instance:etcd_probe_cluster:monitored
     expr: |-
-      instance:etcd_probe_cluster:assigned and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured unless on (job, instance) up == 0
-  # Pages if the scrapes of every exporter of a cluster fail. No other alert can then fire for that cluster, which may have failed together with
-  # its exporters. A target that was removed has no failing scrapes, so it raises only the warning EtcdProbeExporterDown.
+      group by (job, instance, etcd_cluster, cluster_id) (instance:etcd_probe_cluster:assigned or last_over_time(instance:etcd_probe_cluster:monitored{cluster_id!=""}[5m]))
+        and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured
+        unless on (job, instance) max by (job, instance) (up) == 0
+  # Pages if the scrapes of every exporter of a cluster fail. No probe alert can then fire for that cluster, which may have failed together with
+  # its exporters. "and on (job)" requires a recent failed scrape, of the exporter itself or of its replacement. A target that was only removed
+  # therefore raises just the warning EtcdProbeExporterDown.
   # Unrelated clusters can have the same name, so the cluster IDs must match too. The last two lines apply if either ID is unknown.
   - alert: EtcdClusterNotMonitored
     expr: |-
       group by (etcd_cluster) (
-        instance:etcd_probe_cluster:assigned and on (job) up == 0
+        instance:etcd_probe_cluster:assigned and on (job) (up == 0 and timestamp(up) > time() - 150)
           unless on (etcd_cluster, cluster_id) instance:etcd_probe_cluster:monitored
           unless on (etcd_cluster) instance:etcd_probe_cluster:monitored{cluster_id=""}
           unless (instance:etcd_probe_cluster:assigned{cluster_id=""} and on (etcd_cluster) instance:etcd_probe_cluster:monitored)

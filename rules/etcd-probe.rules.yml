@@ -16,9 +16,13 @@
 # probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
 #
 # Three clauses recur:
-#   unless ... instance:etcd_probe_failure:ignored   A failure counts if any exporter reports it, unless it is only that exporter's problem.
+#   unless ... instance:etcd_probe_failure:ignored   A failure counts if any exporter reports it, except for the three reasons recorded there.
 #   * ... etcd_endpoint:etcd_probe_member:info       This only adds the etcd_member and node labels.
-#   and on (etcd_cluster) METRIC                     Without a comparison, this only limits recorded series to the clusters of probe_selector.
+#   and on (etcd_cluster) METRIC                     Without a comparison, this only limits recorded series to the clusters of this rule set.
+#                                                    The setting probe_selector adds label matchers to every metric of the exporter.
+#
+# A series that the exporter stops reporting stays visible for five minutes if its staleness marker is lost, as with federation or a restart of
+# Prometheus. A condition on such a series is therefore confirmed by one that is always present.
 #
 # Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
@@ -82,11 +86,13 @@ groups:
   rules:
   # An exporter is isolated if an operation does not work for it, but works for another exporter, which last succeeded over 10s later than
   # it did. The 10s keep a success from just before an outage from counting. EtcdProbeExporterIsolated then warns instead of a page.
-  # The value of etcd_probe_target_success_timestamp_seconds is the time of the last success. Its working label is "true" if the last probe
-  # succeeded within a second and none has been running for longer. For a member, all probes of the last minute must have.
-  # Without staleness markers, the series with the previous working label stays visible, so the topk line keeps only the newest.
-  # Exporters are compared by cluster ID and member ID, because names prove nothing. A series with etcd_endpoint is about one member, and a
-  # series without is about the cluster.
+  #
+  # etcd_probe_target_success_timestamp_seconds is the time of an operation's last success. A series with etcd_endpoint is about one member, and
+  # a series without is about the cluster. The working label is "true" if the last probe succeeded within a second and none has been running
+  # for longer. For a member, that must hold for every probe of the last minute. The topk line drops the series with the previous label.
+  #
+  # The other exporter's success must be recent: two minutes plus one scrape interval. Exporters are compared by cluster ID and member ID,
+  # because names prove nothing. They are not compared if two clusters were seen with the same ID in the last week.
   - record: instance:etcd_probe_failure:ignored
     expr: |-
       group by (job, instance, etcd_cluster, etcd_endpoint, operation) (
@@ -118,7 +124,8 @@ groups:
       reason: misconfigured
   # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
   # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
-  # consistency violation, because its step could change a member.
+  # consistency violation, because its step could change a member. The last two lines drop a diagnosis that a newer one has replaced, or that
+  # is over one and a half scrape intervals older than the exporter's last scrape.
   - record: etcd:diagnosis:info
     expr: |-
       topk by (etcd_cluster) (1, max by (etcd_cluster, instance, diagnosis, first_step) (
@@ -261,6 +268,7 @@ groups:
   #                    exporter can write to the cluster, because all puts wait during an election.
   #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
   #                    This kind does not page.
+  # The third operand is the same condition for exporters before 1.2, which lack this metric.
   - alert: EtcdEndpointWriteStalled
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -285,7 +293,7 @@ groups:
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
-  # its WAL if nothing is committed.
+  # its WAL if nothing is committed. The second operand is for exporters before 1.2.
   - alert: EtcdDiskStalled
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -709,7 +717,8 @@ groups:
     expr: |-
       (etcd_probe_cluster_put_excess_seconds_count - ignoring (le) etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"})
         or on (job, instance, etcd_cluster) etcd_probe_cluster_duration_seconds_count{operation="put"} - ignoring (le, operation) etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}
-  # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared.
+  # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared. The operands
+  # of "or" have different labels, so the sum includes both.
   - record: instance:etcd_probe_bad_puts:ratio5m
     expr: |-
       sum by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]) or increase(instance:etcd_probe_slow_puts:total[5m]))
@@ -808,7 +817,7 @@ groups:
   - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
     expr: |-
       max by (etcd_cluster) (
-        (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) or increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+        (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))
           and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m
       )
   - record: etcd_cluster:etcd_probe_cluster_put_failures:increase10m
@@ -817,7 +826,7 @@ groups:
   - record: etcd_cluster:etcd_probe_cluster_put_slow:increase90s
     expr: |-
       max by (etcd_cluster) (increase(instance:etcd_probe_slow_puts:total[90s]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m)
-        or etcd_cluster:etcd_probe_cluster_put_slow:increase5m
+        or on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m
   - record: etcd_cluster:etcd_probe_cluster_put_slow:increase10m
     expr: |-
       max by (etcd_cluster) (increase(instance:etcd_probe_slow_puts:total[10m]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted30m)
@@ -825,7 +834,8 @@ groups:
   #   1. The fraction of failed writes in the last hour is above the burn rate times the allowed fraction.
   #   2. So is the fraction in the last 5m.
   #   3. The number of failed writes in the last 5m reaches a minimum.
-  #   4. The failures are not a single burst that has ended: one was in the last 90s, or the 5m before also reached the minimum.
+  #   4. The failures continue or recur: one was in the last 90s, or the 5m before also reached the minimum. The 90s are shorter than the "for"
+  #      duration, so a single short burst does not page.
   - alert: EtcdWriteErrorBudgetBurn
     expr: |-
       etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
@@ -846,7 +856,7 @@ groups:
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
+  # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
   - alert: EtcdWriteErrorBudgetBurn
     expr: |-
       etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > 6 * 0.001
@@ -869,7 +879,7 @@ groups:
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
   # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
-  # four seconds every five minutes. No write fails and no endpoint changes state, but clients are still affected.
+  # seconds at a time. No write fails and no endpoint changes state, but clients are still affected.
   - alert: EtcdWriteLatencyBudgetBurn
     expr: |-
       etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > 14.4 * 0.001
@@ -890,7 +900,7 @@ groups:
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
+  # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
   - alert: EtcdWriteLatencyBudgetBurn
     expr: |-
       etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > 6 * 0.001

@@ -109,3 +109,67 @@ tests:
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClusterNotMonitored"
               dashboard_url: "/d/etcd-probe-overview"
+  - name: 'Of two exporters that share an instance label, only the dead one pages'
+    interval: 1m
+    input_series:
+      - { series: 'up{job="any",instance="localhost:10379",site="a"}', values: '1x5 0x9' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="localhost:10379",site="a"}', values: '1x5 stale' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="localhost:10379",site="a"}', values: '1x5 stale' }
+      - { series: 'up{job="any",instance="localhost:10379",site="b"}', values: '1x15' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="localhost:10379",site="b"}', values: '1x15' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="b",etcd_endpoint="a:2379",job="any",instance="localhost:10379",site="b"}', values: '1x15' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"}[1d]))'
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{etcd_cluster="a"}', value: 1 }
+  - name: 'One of two Prometheus replicas that cannot scrape does not page'
+    interval: 1m
+    input_series:
+      - { series: 'up{job="any",instance="x:10379",replica="1"}', values: '1x5 0x9' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="x:10379",replica="1"}', values: '1x5 stale' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="x:10379",replica="1"}', values: '1x5 stale' }
+      - { series: 'up{job="any",instance="x:10379",replica="2"}', values: '1x15' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="x:10379",replica="2"}', values: '1x15' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="x:10379",replica="2"}', values: '1x15' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"}[1d]))'
+        eval_time: 15m
+        exp_samples: []
+  - name: 'A target that is removed does not page because another one has been failing for a long time'
+    interval: 1m
+    input_series:
+      - { series: 'up{job="any",instance="removed:10379"}', values: '1x15 stale' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="removed:10379"}', values: '1x15 stale' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="removed:10379"}', values: '1x15 stale' }
+      - { series: 'up{job="any",instance="typo:10379"}', values: '0x30' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"}[1d]))'
+        eval_time: 30m
+        exp_samples: []
+  - name: 'A target that is removed after a failed scrape does not page without staleness markers'
+    interval: 1m
+    input_series:
+      - { series: 'up{job="any",instance="removed:10379"}', values: '1x5 0' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="removed:10379"}', values: '1x5' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="removed:10379"}', values: '1x5' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"}[1d]))'
+        eval_time: 15m
+        exp_samples: []
+  - name: 'One dead exporter of two does not page after a restore has changed the cluster ID'
+    interval: 1m
+    input_series:
+      - { series: 'up{job="any",instance="dead:10379"}', values: '1x5 0x14' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="dead:10379"}', values: '1x5 stale' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="dead:10379"}', values: '1x5 stale' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="a",operation="get",working="true",cluster_id="c1",job="any",instance="dead:10379"}', values: '1x5 stale' }
+      - { series: 'up{job="any",instance="alive:10379"}', values: '1x20' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="alive:10379"}', values: '1x20' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="alive:10379"}', values: '1x20' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="a",operation="get",working="true",cluster_id="c1",job="any",instance="alive:10379"}', values: '1x7 stale' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="a",operation="get",working="true",cluster_id="c2",job="any",instance="alive:10379"}', values: '_x8 1x12' }
+    promql_expr_test:
+      - expr: 'group by (etcd_cluster) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"}[1d]))'
+        eval_time: 20m
+        exp_samples: []

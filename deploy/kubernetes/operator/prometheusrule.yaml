@@ -20,35 +20,46 @@ spec:
   groups:
   - name: etcd-probe-exporter
     rules:
+    # The next four series serve EtcdClusterNotMonitored. Some read their own previous value, so they last as long as their condition does.
+    # When a target in an exporter's job appeared, if all of its scrapes have failed. It may be a new pod that cannot start.
+    - record: instance:etcd_probe_failed_start:timestamp
+      expr: |-
+        min by (job, namespace, service, instance) (last_over_time(instance:etcd_probe_failed_start:timestamp[5m]) or timestamp(up))
+          and on (job, instance) up == 0
+          and on (job) last_over_time(etcd_probe_exporter_build_info[7d])
+          unless on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])
     # When each exporter last reported each of its clusters, and last reported anything (the series without etcd_cluster). The second operand
-    # keeps those times for as long as the exporter's scrapes fail. The third keeps them after its target has disappeared, while its job has a
-    # failing target that has never been scraped. That is likely its replacement, such as a new pod that cannot start.
+    # keeps those times while the exporter's scrapes fail. The third keeps them after its target has disappeared, while a likely replacement
+    # fails. That is a target that appeared no more than ten minutes before the exporter's last scrape.
     - record: instance:etcd_probe_scrape:timestamp
       expr: |-
-        max by (job, instance, etcd_cluster, cluster_id) (
+        max without (etcd_endpoint, operation, working, source, version, revision) (
           timestamp(etcd_probe_target_success_timestamp_seconds{etcd_endpoint=""})
             or on (job, instance, etcd_cluster) timestamp(etcd_probe_endpoint_configured) or timestamp(etcd_probe_exporter_build_info)
+        ) or on (job, instance, etcd_cluster, cluster_id) (
+          last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up == 0
+            or (last_over_time(instance:etcd_probe_scrape:timestamp[5m]) unless on (job, instance) up)
+              < on (job, namespace, service) group_left () 600 + max by (job, namespace, service) (instance:etcd_probe_failed_start:timestamp)
         )
-          or last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up == 0
-          or (last_over_time(instance:etcd_probe_scrape:timestamp[5m]) unless on (job, instance) up)
-            and on (job) (up == 0 unless on (job, instance) last_over_time(instance:etcd_probe_scrape:timestamp[6h]))
     # The clusters that each exporter had in its last successful scrape. A cluster that was removed from its configuration is not among them.
     - record: instance:etcd_probe_cluster:assigned
       expr: |-
-        group by (job, instance, etcd_cluster, cluster_id) (
-          instance:etcd_probe_scrape:timestamp{etcd_cluster!=""} >= on (job, instance) group_left () max by (job, instance) (instance:etcd_probe_scrape:timestamp)
-        )
-    # Those of the exporters that are still scraped.
+        instance:etcd_probe_scrape:timestamp{etcd_cluster!=""}
+          >= ignoring (etcd_cluster, cluster_id) group_left () max without (etcd_cluster, cluster_id) (instance:etcd_probe_scrape:timestamp)
+    # Those of the exporters that are still scraped. A restore can change a cluster's ID, so its earlier IDs are kept.
     - record: instance:etcd_probe_cluster:monitored
       expr: |-
-        instance:etcd_probe_cluster:assigned and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured unless on (job, instance) up == 0
-    # Pages if the scrapes of every exporter of a cluster fail. No other alert can then fire for that cluster, which may have failed together with
-    # its exporters. A target that was removed has no failing scrapes, so it raises only the warning EtcdProbeExporterDown.
+        group by (job, instance, etcd_cluster, cluster_id) (instance:etcd_probe_cluster:assigned or last_over_time(instance:etcd_probe_cluster:monitored{cluster_id!=""}[5m]))
+          and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured
+          unless on (job, instance) max by (job, instance) (up) == 0
+    # Pages if the scrapes of every exporter of a cluster fail. No probe alert can then fire for that cluster, which may have failed together with
+    # its exporters. "and on (job)" requires a recent failed scrape, of the exporter itself or of its replacement. A target that was only removed
+    # therefore raises just the warning EtcdProbeExporterDown.
     # Unrelated clusters can have the same name, so the cluster IDs must match too. The last two lines apply if either ID is unknown.
     - alert: EtcdClusterNotMonitored
       expr: |-
         group by (etcd_cluster) (
-          instance:etcd_probe_cluster:assigned and on (job) up == 0
+          instance:etcd_probe_cluster:assigned and on (job) (up == 0 and timestamp(up) > time() - 150)
             unless on (etcd_cluster, cluster_id) instance:etcd_probe_cluster:monitored
             unless on (etcd_cluster) instance:etcd_probe_cluster:monitored{cluster_id=""}
             unless (instance:etcd_probe_cluster:assigned{cluster_id=""} and on (etcd_cluster) instance:etcd_probe_cluster:monitored)
@@ -342,11 +353,13 @@ spec:
     rules:
     # An exporter is isolated if an operation does not work for it, but works for another exporter, which last succeeded over 10s later than
     # it did. The 10s keep a success from just before an outage from counting. EtcdProbeExporterIsolated then warns instead of a page.
-    # The value of etcd_probe_target_success_timestamp_seconds is the time of the last success. Its working label is "true" if the last probe
-    # succeeded within a second and none has been running for longer. For a member, all probes of the last minute must have.
-    # Without staleness markers, the series with the previous working label stays visible, so the topk line keeps only the newest.
-    # Exporters are compared by cluster ID and member ID, because names prove nothing. A series with etcd_endpoint is about one member, and a
-    # series without is about the cluster.
+    #
+    # etcd_probe_target_success_timestamp_seconds is the time of an operation's last success. A series with etcd_endpoint is about one member, and
+    # a series without is about the cluster. The working label is "true" if the last probe succeeded within a second and none has been running
+    # for longer. For a member, that must hold for every probe of the last minute. The topk line drops the series with the previous label.
+    #
+    # The other exporter's success must be recent: two minutes plus one scrape interval. Exporters are compared by cluster ID and member ID,
+    # because names prove nothing. They are not compared if two clusters were seen with the same ID in the last week.
     - record: instance:etcd_probe_failure:ignored
       expr: |-
         group by (job, instance, etcd_cluster, etcd_endpoint, operation) (
@@ -378,7 +391,8 @@ spec:
         reason: misconfigured
     # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
     # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
-    # consistency violation, because its step could change a member.
+    # consistency violation, because its step could change a member. The last two lines drop a diagnosis that a newer one has replaced, or that
+    # is over one and a half scrape intervals older than the exporter's last scrape.
     - record: etcd:diagnosis:info
       expr: |-
         topk by (etcd_cluster) (1, max by (etcd_cluster, instance, diagnosis, first_step) (
@@ -526,6 +540,7 @@ spec:
     #                    exporter can write to the cluster, because all puts wait during an election.
     #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
     #                    This kind does not page.
+    # The third operand is the same condition for exporters before 1.2, which lack this metric.
     - alert: EtcdEndpointWriteStalled
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -551,7 +566,7 @@ spec:
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
-    # its WAL if nothing is committed.
+    # its WAL if nothing is committed. The second operand is for exporters before 1.2.
     - alert: EtcdDiskStalled
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -995,7 +1010,8 @@ spec:
       expr: |-
         (etcd_probe_cluster_put_excess_seconds_count - ignoring (le) etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"})
           or on (job, instance, etcd_cluster) etcd_probe_cluster_duration_seconds_count{operation="put"} - ignoring (le, operation) etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}
-    # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared.
+    # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared. The operands
+    # of "or" have different labels, so the sum includes both.
     - record: instance:etcd_probe_bad_puts:ratio5m
       expr: |-
         sum by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m]) or increase(instance:etcd_probe_slow_puts:total[5m]))
@@ -1094,7 +1110,7 @@ spec:
     - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
       expr: |-
         max by (etcd_cluster) (
-          (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) or increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+          (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]) or on (job, instance, etcd_cluster) increase(etcd_probe_cluster_failures_total{operation="put"}[5m]))
             and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m
         )
     - record: etcd_cluster:etcd_probe_cluster_put_failures:increase10m
@@ -1103,7 +1119,7 @@ spec:
     - record: etcd_cluster:etcd_probe_cluster_put_slow:increase90s
       expr: |-
         max by (etcd_cluster) (increase(instance:etcd_probe_slow_puts:total[90s]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted5m)
-          or etcd_cluster:etcd_probe_cluster_put_slow:increase5m
+          or on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_slow:increase5m
     - record: etcd_cluster:etcd_probe_cluster_put_slow:increase10m
       expr: |-
         max by (etcd_cluster) (increase(instance:etcd_probe_slow_puts:total[10m]) and on (job, instance, etcd_cluster) instance:etcd_probe_puts:counted30m)
@@ -1111,7 +1127,8 @@ spec:
     #   1. The fraction of failed writes in the last hour is above the burn rate times the allowed fraction.
     #   2. So is the fraction in the last 5m.
     #   3. The number of failed writes in the last 5m reaches a minimum.
-    #   4. The failures are not a single burst that has ended: one was in the last 90s, or the 5m before also reached the minimum.
+    #   4. The failures continue or recur: one was in the last 90s, or the 5m before also reached the minimum. The 90s are shorter than the "for"
+    #      duration, so a single short burst does not page.
     - alert: EtcdWriteErrorBudgetBurn
       expr: |-
         etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
@@ -1133,7 +1150,7 @@ spec:
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-    # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
+    # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
     - alert: EtcdWriteErrorBudgetBurn
       expr: |-
         etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > 6 * 0.001
@@ -1157,7 +1174,7 @@ spec:
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
     # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
-    # four seconds every five minutes. No write fails and no endpoint changes state, but clients are still affected.
+    # seconds at a time. No write fails and no endpoint changes state, but clients are still affected.
     - alert: EtcdWriteLatencyBudgetBurn
       expr: |-
         etcd_cluster:etcd_probe_cluster_put_slow:ratio1h > 14.4 * 0.001
@@ -1179,7 +1196,7 @@ spec:
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-    # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
+    # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
     - alert: EtcdWriteLatencyBudgetBurn
       expr: |-
         etcd_cluster:etcd_probe_cluster_put_slow:ratio6h > 6 * 0.001

@@ -12,8 +12,8 @@ internal sealed record WriteStallHistory
     public static readonly WriteStallHistory None = new();
 
     /// <summary>
-    /// How long a blocked backend may be a defragmentation, which cannot be ruled out without the member's metrics. Only the first stall in
-    /// <see cref="OutageHistory.Window"/> gets this allowance, or a backend that keeps blocking would never alert.
+    /// How long a blocked backend may be a defragmentation, which cannot be ruled out without the member's metrics. Only the first such stall
+    /// in <see cref="OutageHistory.Window"/> gets this allowance, or a backend that keeps blocking would never alert.
     /// </summary>
     private static readonly TimeSpan DefragmentationAllowance = TimeSpan.FromSeconds(90);
 
@@ -36,6 +36,12 @@ internal sealed record WriteStallHistory
     /// <summary>When the evidence last showed a stall that no defragmentation explains, or null if it never has.</summary>
     private Instant? UnexplainedAt { get; init; }
 
+    /// <summary>When the evidence last showed a blocked backend, or null if it never has.</summary>
+    private Instant? BackendBlockedAt { get; init; }
+
+    /// <summary>The value of <see cref="BackendBlockedAt"/> before the current stall began.</summary>
+    private Instant? BackendBlockedEarlierAt { get; init; }
+
     public WriteStallHistory Update(EndpointHealth health, Instant now)
     {
         var isStalled = health.State is EndpointState.WriteStalled or EndpointState.ApplyStalled;
@@ -44,6 +50,8 @@ internal sealed record WriteStallHistory
             Stalls = Stalls.Update(isStalled ? health.State : EndpointState.Healthy, now),
             WalBlockedAt = health.Stall is StallLocation.Wal or StallLocation.Disk ? now : WalBlockedAt,
             UnexplainedAt = isStalled && health.Stall != StallLocation.Backend ? now : UnexplainedAt,
+            BackendBlockedAt = health.Stall == StallLocation.Backend ? now : BackendBlockedAt,
+            BackendBlockedEarlierAt = isStalled ? BackendBlockedEarlierAt : BackendBlockedAt,
         };
     }
 
@@ -86,8 +94,9 @@ internal sealed record WriteStallHistory
             return WriteStallKind.Disk;
         }
 
+        var isRepeated = now - duration - BackendBlockedEarlierAt < OutageHistory.Window;
         var mayBeDefragmenting = health.Stall == StallLocation.Backend && !IsRecent(UnexplainedAt)
-            && Stalls.Spans.Length == 1 && duration < DefragmentationAllowance;
+            && !isRepeated && duration < DefragmentationAllowance;
         return mayBeDefragmenting ? WriteStallKind.Defragmentation : WriteStallKind.Other;
 
         bool IsRecent(Instant? time) => time is { } at && now - at < LocationRetention;

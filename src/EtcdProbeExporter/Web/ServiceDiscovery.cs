@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
@@ -34,7 +35,11 @@ internal static class ServiceDiscovery
     private static IEnumerable<EndpointSnapshot> GetMemberEndpoints(ClusterState state)
     {
         var excluded = state.View.Mismatch.RepeatedMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
-        return state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label));
+        var endpoints = state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label)).ToList();
+
+        // Once discovery has found every member behind a load balancer, its metrics only repeat those of one member.
+        var direct = endpoints.FindAll(endpoint => endpoint.Kind != EndpointKind.Gateway);
+        return state.UsesDiscovery && direct.Count >= state.View.MemberList?.Count ? direct : endpoints;
     }
 
     /// <param name="member">The member's name, or an empty string if it is not known yet.</param>

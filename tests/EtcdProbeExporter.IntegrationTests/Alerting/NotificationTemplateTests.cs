@@ -27,7 +27,7 @@ public sealed class NotificationTemplateTests
         var notifications = await NotifyAsync(
             CreateAlert("A", "First. Do now: Old step.", "Old diagnosis.", "Old step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
             CreateAlert("B", "Second. Do now: New step.", "New diagnosis.", "New step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-1) },
-            CreateAlert("C", "Third. Do now: Renew the certificate.", "New diagnosis.", step: ""));
+            CreateAlert("C", "Third. Do now: Renew the certificate.", "Newest diagnosis.", step: ""));
 
         notifications.Values.Should().AllBeEquivalentTo(new Notification(
             "etcd prod: New diagnosis.",
@@ -57,12 +57,13 @@ public sealed class NotificationTemplateTests
         var violation = CreateAlert("EtcdConsistencyViolation", "Lost write. Do now: Back up.", diagnosis: "", step: "");
         var notifications = await NotifyAsync(
             violation with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
-            CreateAlert("EtcdQuorumLost", "No quorum. Do now: Start m2.", "m2 is down.", "Start m2."));
+            CreateAlert("EtcdQuorumLost", "No quorum. Do now: Start m2.", "m2 is down.", "Start m2."),
+            CreateAlert("EtcdAlarmNoSpace", "Full. Do now: Defragment.", "m2 is down.", step: ""));
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
             notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation.");
-            notification.Text.Should().StartWith("Do now: Back up.").And.NotContain("Start m2.");
+            notification.Text.Should().StartWith("Do now: Back up.").And.Contain("Full. Only after that: Defragment.").And.NotContain("Start m2.");
         });
     }
 

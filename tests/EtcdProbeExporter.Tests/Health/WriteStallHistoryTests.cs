@@ -53,6 +53,15 @@ public sealed class WriteStallHistoryTests
     }
 
     [Fact]
+    public void Defragmentation_is_excused_a_few_minutes_after_a_slow_compaction()
+    {
+        Run(10, Stalled(StallLocation.Apply));
+        Run(150, Healthy);
+
+        Run(80, Stalled(StallLocation.Backend))!.Value.Kind.Should().Be(WriteStallKind.Defragmentation);
+    }
+
+    [Fact]
     public void Blocked_backend_counts_at_once_after_a_stall_elsewhere()
     {
         Run(5, Stalled(StallLocation.Apply))!.Value.Kind.Should().Be(WriteStallKind.Apply);

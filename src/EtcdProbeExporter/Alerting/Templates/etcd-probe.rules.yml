@@ -13,9 +13,13 @@
 # probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
 #
 # Three clauses recur:
-#   unless ... instance:etcd_probe_failure:ignored   A failure counts if any exporter reports it, unless it is only that exporter's problem.
+#   unless ... instance:etcd_probe_failure:ignored   A failure counts if any exporter reports it, except for the three reasons recorded there.
 #   * ... etcd_endpoint:etcd_probe_member:info       This only adds the etcd_member and node labels.
-#   and on (etcd_cluster) METRIC                     Without a comparison, this only limits recorded series to the clusters of probe_selector.
+#   and on (etcd_cluster) METRIC                     Without a comparison, this only limits recorded series to the clusters of this rule set.
+#                                                    The setting probe_selector adds label matchers to every metric of the exporter.
+#
+# A series that the exporter stops reporting stays visible for five minutes if its staleness marker is lost, as with federation or a restart of
+# Prometheus. A condition on such a series is therefore confirmed by one that is always present.
 #
 # Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
@@ -81,11 +85,13 @@ groups:
     rules:
       # An exporter is isolated if an operation does not work for it, but works for another exporter, which last succeeded over 10s later than
       # it did. The 10s keep a success from just before an outage from counting. EtcdProbeExporterIsolated then warns instead of a page.
-      # The value of etcd_probe_target_success_timestamp_seconds is the time of the last success. Its working label is "true" if the last probe
-      # succeeded within a second and none has been running for longer. For a member, all probes of the last minute must have.
-      # Without staleness markers, the series with the previous working label stays visible, so the topk line keeps only the newest.
-      # Exporters are compared by cluster ID and member ID, because names prove nothing. A series with etcd_endpoint is about one member, and a
-      # series without is about the cluster.
+      #
+      # etcd_probe_target_success_timestamp_seconds is the time of an operation's last success. A series with etcd_endpoint is about one member, and
+      # a series without is about the cluster. The working label is "true" if the last probe succeeded within a second and none has been running
+      # for longer. For a member, that must hold for every probe of the last minute. The topk line drops the series with the previous label.
+      #
+      # The other exporter's success must be recent: two minutes plus one scrape interval. Exporters are compared by cluster ID and member ID,
+      # because names prove nothing. They are not compared if two clusters were seen with the same ID in the last week.
       - record: instance:etcd_probe_failure:ignored
         expr: |-
           group by (${series_labels, operation}) (
@@ -117,7 +123,8 @@ groups:
           reason: misconfigured
       # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
       # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
-      # consistency violation, because its step could change a member.
+      # consistency violation, because its step could change a member. The last two lines drop a diagnosis that a newer one has replaced, or that
+      # is over one and a half scrape intervals older than the exporter's last scrape.
       - record: etcd:diagnosis:info
         expr: |-
           topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, diagnosis, first_step}) (
@@ -251,6 +258,7 @@ groups:
       #                    exporter can write to the cluster, because all puts wait during an election.
       #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
       #                    This kind does not page.
+      # The third operand is the same condition for exporters before 1.2, which lack this metric.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
@@ -287,7 +295,7 @@ groups:
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
           otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
       # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
-      # its WAL if nothing is committed.
+      # its WAL if nothing is committed. The second operand is for exporters before 1.2.
       - alert: EtcdDiskStalled
         role: probes
         expr: |-
@@ -748,7 +756,8 @@ groups:
         expr: |-
           (etcd_probe_cluster_put_excess_seconds_count{${probe_selector}} - ignoring (le) etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"})
             or on (${exporter_labels}) etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"} - ignoring (le, operation) etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}
-      # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared.
+      # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared. The operands
+      # of "or" have different labels, so the sum includes both.
       - record: instance:etcd_probe_bad_puts:ratio5m
         expr: |-
           sum by (${exporter_labels}) (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]) or increase(instance:etcd_probe_slow_puts:total[${range_5m}]))
@@ -847,7 +856,7 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase90s
         expr: |-
           max by (${cluster_labels}) (
-            (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_90s}]) or increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]))
+            (increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_90s}]) or on (${exporter_labels}) increase(etcd_probe_cluster_failures_total{${probe_selector},operation="put"}[${range_5m}]))
               and on (${exporter_labels}) instance:etcd_probe_puts:counted5m
           )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase10m
@@ -856,7 +865,7 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase90s
         expr: |-
           max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[${range_90s}]) and on (${exporter_labels}) instance:etcd_probe_puts:counted5m)
-            or etcd_cluster:etcd_probe_cluster_put_slow:increase5m
+            or on (${cluster_labels}) etcd_cluster:etcd_probe_cluster_put_slow:increase5m
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase10m
         expr: |-
           max by (${cluster_labels}) (increase(instance:etcd_probe_slow_puts:total[10m]) and on (${exporter_labels}) instance:etcd_probe_puts:counted30m)
@@ -864,7 +873,8 @@ groups:
       #   1. The fraction of failed writes in the last hour is above the burn rate times the allowed fraction.
       #   2. So is the fraction in the last 5m.
       #   3. The number of failed writes in the last 5m reaches a minimum.
-      #   4. The failures are not a single burst that has ended: one was in the last 90s, or the 5m before also reached the minimum.
+      #   4. The failures continue or recur: one was in the last 90s, or the 5m before also reached the minimum. The 90s are shorter than the "for"
+      #      duration, so a single short burst does not page.
       - alert: EtcdWriteErrorBudgetBurn
         role: page
         expr: |-
@@ -885,7 +895,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
-      # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
+      # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
       - alert: EtcdWriteErrorBudgetBurn
         role: ticket
         expr: |-
@@ -906,7 +916,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
       # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
-      # four seconds every five minutes. No write fails and no endpoint changes state, but clients are still affected.
+      # seconds at a time. No write fails and no endpoint changes state, but clients are still affected.
       - alert: EtcdWriteLatencyBudgetBurn
         role: page
         expr: |-
@@ -927,7 +937,7 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
-      # Warns on the same four conditions at a lower burn rate, with 6h, 30m and 10m in place of 1h, 5m and 90s.
+      # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
       - alert: EtcdWriteLatencyBudgetBurn
         role: ticket
         expr: |-

@@ -3,7 +3,7 @@
 #   ${KEY}                        a value from settings.yml, as a number in expressions and with its unit in descriptions
 #   ${KEY in disk_bounds}         the first number in a list that is not below the setting, or else the last
 #   METRIC{${probe_selector}}     the user's matchers for a metric of the exporter. Further matchers follow a comma: {${probe_selector},a="b"}
-#   METRIC{${etcd_selector}}      the same for a metric of etcd. Recorded series take neither selector.
+#   METRIC{${etcd_selector}}      the same for a metric of etcd. Most recorded series lack the labels for a selector.
 #   by (${cluster_labels, kind})  a list of labels and label sets, without duplicates. Use cluster_labels instead of etcd_cluster.
 #   [${range_5m}]                 a range of 5m, or four scrape intervals if that is longer. In descriptions, the same in words.
 #                                 Ranges of 8m or more are long enough for every scrape_interval.
