@@ -103,7 +103,8 @@ public sealed class ProbeHistoryTests
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         var member = etcd.Members[0];
-        await BulkKeys.PutLargeAsync(member, 4);
+        await BulkKeys.PutLargeAsync(member, 12);
+        await BulkKeys.PutRepeatedlyAsync(member, "small", 100); // Otherwise, the next put would copy a leaf with megabytes of values.
         var quota = await GetDefragmentedSizeAsync(etcd) * 100 / 96;
         await member.StopAsync();
         member.ExtraArguments = [$"--quota-backend-bytes={quota}"];
@@ -113,8 +114,8 @@ public sealed class ProbeHistoryTests
 
         await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_skipped_total").Any(x => x.Has(("reason", "quota_guard")) && x.Value > 0), "puts are skipped");
-        var upgrade = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--upgrade-to", "3.7"]);
-        upgrade.Output.Should().MatchRegex(@"9\d%\s+of\s+its\s+quota");
+        var upgrade = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--upgrade-to", "3.7.999"]);
+        upgrade.Output.Should().MatchRegex(@"9\d%\s+of\s+its\s+quota,\s+and\s+etcd\s+rejects");
     }
 
     [EtcdTheory]
