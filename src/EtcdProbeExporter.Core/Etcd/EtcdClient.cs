@@ -143,7 +143,7 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
         return result;
     }
 
-    /// <summary>Sends a range request that is not a probe, so its outcome does not count toward <see cref="HasRepeatedTimeouts"/>.</summary>
+    /// <summary>Sends a range request that is not a probe. It does not count toward <see cref="HasRepeatedTimeouts"/>.</summary>
     public Task<GrpcCallResult<RangeResponse>> RangeAsync(RangeRequest request, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(_etcd.KVClient.RangeAsync, request, timeout, cancellationToken);
 

@@ -25,7 +25,7 @@ internal sealed class HistoryMeter(ProbeKeys keys, int valueSize)
     /// </summary>
     private const int LargePutBytes = 3 * DatabasePageSize;
 
-    /// <summary>A response fits in one packet, so that it does not block the connection on a network path that drops large packets.</summary>
+    /// <summary>A response fits in one packet, so that it does not block the connection on a path that drops large packets.</summary>
     private const int KeysPerRead = 8;
 
     /// <summary>Bounds the cost of a measurement. Endpoint keys beyond the first 1,024 are not counted.</summary>

@@ -41,7 +41,7 @@ public sealed class HistoryGuardTests : IAsyncLifetime
         };
     }
 
-    /// <summary>Three exporters probe three members and restart weekly. A check every 12 hours stands in for one every 50 seconds.</summary>
+    /// <summary>Three exporters probe three members and restart weekly. A check every 12 hours stands in for one every 50s.</summary>
     [Theory]
     [InlineData(null)]
     [InlineData(100)]

@@ -28,7 +28,8 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
-    private readonly ProbeKeyClient _key = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize, IsStoredOnce = true };
+    private readonly ProbeKeyClient _key =
+        new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize, IsStoredOnce = true };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
     private volatile LargeValueResult? _latest;
