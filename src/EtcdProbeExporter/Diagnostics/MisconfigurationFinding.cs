@@ -58,14 +58,14 @@ internal static class MisconfigurationFinding
         .Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
 
     // DNS failures do not count, because a headless Service has no records while its pods are down. If an address used to work and now has
-    // another scheme, protocol or name, the server has changed, and likely for all of its clients.
+    // another scheme, protocol or certificate, or rejects the exporter's, the server may have changed for all of its clients.
     private static bool IsOwnFailure(ProbeResult failure, EndpointSnapshot endpoint) => failure.Problem switch
     {
-        ConnectionProblem.ClientCertificateExpired or ConnectionProblem.CertificateUntrusted => true,
+        ConnectionProblem.ClientCertificateExpired => true,
         ConnectionProblem.TlsRequired or ConnectionProblem.PlaintextRequired or ConnectionProblem.NotEtcd
-            or ConnectionProblem.CertificateNameMismatch => endpoint.Kind is null,
+            or ConnectionProblem.CertificateNameMismatch or ConnectionProblem.CertificateUntrusted => endpoint.Kind is null,
         ConnectionProblem.ClosedWithoutResponse or ConnectionProblem.NoClientCertificate or ConnectionProblem.ClientCertificateRejected =>
-            endpoint.OptionalResults.Find<ConfirmedProblem>()?.Problem == failure.Problem,
+            endpoint.Kind is null && endpoint.OptionalResults.Find<ConfirmedProblem>()?.Problem == failure.Problem,
         _ => IsUserRejected(failure),
     };
 

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Faults;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Membership;
@@ -86,6 +87,25 @@ public sealed class DiscoveryTests
         static bool IsComplete(Scrape scrape, IEnumerable<EtcdMember> members) => members.All(m => scrape.Success(m, "put") == 1)
             && scrape.ClusterMetric("failure_tolerance") == 1
             && scrape.Text.Samples("etcd_probe_cluster_member_mismatch").All(mismatch => mismatch.Value == 0);
+    }
+
+    [EtcdFact]
+    public async Task Members_that_are_reachable_only_through_their_load_balancer_are_not_reported_as_down()
+    {
+        await using var balancer = new TcpRelay(RelayMode.Forward);
+        await using var etcd = await EtcdCluster.StartAsync(advertise: _ => $"http://127.0.0.1:{Ports.Next()},http://{balancer.Endpoint}");
+        balancer.TargetPort = etcd.Members[0].ClientPort;
+        string[] flags = ["--endpoints", balancer.Endpoint, "--discover"];
+        await using var exporter = await ExporterProcess.StartAsync([.. flags, "--probe.interval", "1s"]);
+
+        var (_, output, _) = await ExporterProcess.RunAsync(["check", .. flags]);
+
+        output.Should().Contain("discovery cannot probe every member").And.NotContainAny("is down", "Start member");
+        await exporter.EventuallyAsync(
+            s => exporter.Log.Contains("reachable only through the load balancer", StringComparison.Ordinal)
+                && s.Text.Samples("etcd_probe_endpoint_configured").Count() == 1 && s.ClusterMetric("has_leader") == 1,
+            "only the load balancer is probed",
+            40);
     }
 
     [EtcdFact]

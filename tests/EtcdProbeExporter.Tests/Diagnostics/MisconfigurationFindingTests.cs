@@ -15,6 +15,7 @@ public sealed class MisconfigurationFindingTests
 {
     [Theory]
     [InlineData(FailureReason.Tls, ConnectionProblem.CertificateUntrusted, false, true)]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateUntrusted, true, false)]
     [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateExpired, true, true)]
     [InlineData(FailureReason.Tls, ConnectionProblem.CertificateNameMismatch, false, true)]
     [InlineData(FailureReason.Tls, ConnectionProblem.CertificateNameMismatch, true, false)]
@@ -36,11 +37,14 @@ public sealed class MisconfigurationFindingTests
     internal void Closed_connection_counts_only_after_a_handshake_rules_out_a_missing_backend(
         FailureReason reason, ConnectionProblem problem)
     {
-        DiagnoseFailure(reason, problem, e => e).IsExporterMisconfigured.Should().BeFalse();
+        DiagnoseFailure(reason, problem, e => e with { Kind = null }).IsExporterMisconfigured.Should().BeFalse();
 
-        var confirmed =
-            DiagnoseFailure(reason, problem, e => e with { OptionalResults = e.OptionalResults.With(new ConfirmedProblem(problem)) });
+        var confirmed = DiagnoseFailure(reason, problem, e => Confirm(e) with { Kind = null });
         (confirmed.IsExporterMisconfigured, confirmed.IsWritable).Should().Be((true, null));
+        DiagnoseFailure(reason, problem, e => Confirm(e) with { Kind = EndpointKind.Member }).IsExporterMisconfigured.Should()
+            .BeFalse("the endpoint used to work");
+
+        EndpointSnapshot Confirm(EndpointSnapshot e) => e with { OptionalResults = e.OptionalResults.With(new ConfirmedProblem(problem)) };
     }
 
     [Fact]

@@ -22,6 +22,12 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// </summary>
     public const int MaxDiscoveredEndpoints = 32;
 
+    /// <summary>
+    /// The evaluations until unreachable addresses are tried again, such as the names of pods that had just started. The delay doubles each
+    /// time, because every attempt briefly shows the members as down.
+    /// </summary>
+    public const int FirstRetryDelay = 60;
+
     private readonly Dictionary<EndpointAddress, int> _missingCounts = [];
     private readonly bool _usesTls = cluster.Endpoints.Any(e => e.IsTls);
 
@@ -34,12 +40,23 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// <summary>Unix sockets are followed only if a configured endpoint is one, because a path could name any local service.</summary>
     private readonly bool _allowsSockets = cluster.Endpoints.Any(e => e.Socket is not null);
 
+    private List<EndpointAddress> _unreachable = [];
+    private long _retryDelay = FirstRetryDelay;
+    private long _evaluationsUntilRetry;
+
     /// <summary>The number of members in the latest list that are not probed because of <see cref="MaxDiscoveredEndpoints"/>.</summary>
     public int SkippedCount { get; private set; }
 
     /// <summary>Returns the endpoint changes that the latest member list requires.</summary>
     public DiscoveryChanges Update(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
     {
+        if (view.MemberList is { } members && FindUnreachable(members, probed) is { Count: > 0 } unreachable)
+        {
+            (_unreachable, _evaluationsUntilRetry, _retryDelay) = (unreachable, _retryDelay, 2 * _retryDelay);
+            return new DiscoveryChanges([], unreachable, 0) { AreUnreachable = true };
+        }
+
+        _unreachable = --_evaluationsUntilRetry > 0 ? _unreachable : [];
         var changes = view.MemberList is { } list ? GetChanges(list, probed) : new DiscoveryChanges([], [], 0);
         SkippedCount = changes.SkippedCount;
         return changes;
@@ -85,12 +102,32 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
             }
         }
 
-        var discovered = probed.Where(p => p.Source == EndpointSource.Discovered).ToList();
-        return discovered.Count > 0 && discovered.TrueForAll(HasNeverResponded)
-            ? $"no advertised client URL has ever responded, such as {discovered[0].Address}. "
+        // Without a successful linearizable read, the members may well be down.
+        var silent = _unreachable.Count > 0 ? _unreachable : probed.Any(ServesReads) ? FindNeverResponded(probed) : [];
+        return silent.Count > 0
+            ? $"no advertised client URL has ever responded, such as {silent[0]}. "
                 + $"The members are down, or these URLs work only inside their network. {Advice}, and turn discovery off"
             : null;
     }
+
+    /// <summary>
+    /// Returns the members' own addresses if none of them responds, although a load balancer that they advertise serves linearizable reads.
+    /// A quorum is then running, so reporting the members as down would be wrong.
+    /// </summary>
+    private static List<EndpointAddress> FindUnreachable(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed) =>
+        probed.Any(p => ServesReads(p) && SharedAddresses.IsLoadBalancer(p.Address, list))
+        && FindNeverResponded(probed) is var silent && silent.Count == list.Count
+            ? silent
+            : [];
+
+    /// <summary>Returns the discovered addresses if none of them has ever responded, and otherwise none.</summary>
+    private static List<EndpointAddress> FindNeverResponded(IReadOnlyList<EndpointSnapshot> probed)
+    {
+        var discovered = probed.Where(p => p.Source == EndpointSource.Discovered).ToList();
+        return discovered.TrueForAll(HasNeverResponded) ? discovered.ConvertAll(p => p.Address) : [];
+    }
+
+    private static bool ServesReads(EndpointSnapshot endpoint) => endpoint.FindOperation(ProbeOperation.Get)?.Last is { Succeeded: true };
 
     private static bool HasNeverResponded(EndpointSnapshot endpoint) =>
         endpoint.Kind is null && endpoint.FindOperation(ProbeOperation.Status)?.Last?.Failure.IsUnresponsive() == true;
@@ -109,7 +146,7 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         var unprobed = FindUnprobed(list, probed, shared);
         var found = unprobed.Count <= probed.Count(p => IsUnidentified(p, list)) ? []
             : unprobed.SelectMany(m => new[] { FindLoadBalancer(m, list, shared), FindOwnAddress(m, shared) }).OfType<EndpointAddress>()
-                .Distinct().Where(address => !probed.Any(p => p.Address.Authority == address.Authority)).ToList();
+                .Except(_unreachable).Where(address => !probed.Any(p => p.Address.Authority == address.Authority)).ToList();
         var capacity = Math.Max(0, MaxDiscoveredEndpoints - probed.Count(p => p.Source == EndpointSource.Discovered));
         var duplicates = probed.Where(p => p.Source == EndpointSource.Discovered && IsDuplicate(p, probed, list))
             .Select(p => p.Address).ToList();
@@ -209,4 +246,7 @@ internal sealed record DiscoveryChanges(IReadOnlyList<EndpointAddress> Added, IR
 {
     /// <summary>The endpoints in <see cref="Removed"/> that are removed because a configured endpoint points to the same member.</summary>
     public IReadOnlyList<EndpointAddress> Duplicates { get; init; } = [];
+
+    /// <summary>Whether the endpoints are removed because only their load balancer can be reached.</summary>
+    public bool AreUnreachable { get; init; }
 }

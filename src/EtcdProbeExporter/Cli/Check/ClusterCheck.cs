@@ -54,6 +54,10 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
             await SampleAndProbeAsync(
                 [.. monitor.Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
                 () => Task.WhenAll(discovered.Select(e => _round.RunOnEndpointAsync(e, onEndpointCompleted, cancellationToken))));
+            if (monitor.Evaluate() is { DiscoveryProblem: not null } state)
+            {
+                await monitor.DiscoverAsync(state); // This removes the addresses that work only behind the load balancer.
+            }
         }
 
         await backupTask;
