@@ -34,11 +34,11 @@ groups:
     expr: |-
       instance:etcd_probe_scrape:timestamp{etcd_cluster!=""}
         >= ignoring (etcd_cluster, cluster_id) group_left () max without (etcd_cluster, cluster_id) (instance:etcd_probe_scrape:timestamp)
-  # Those of the exporters that are still scraped. A restore can change a cluster's ID, so its earlier IDs are kept.
+  # Those of the exporters that are still scraped, which is at least every two minutes. A restore can change a cluster's ID, so earlier IDs are kept.
   - record: instance:etcd_probe_cluster:monitored
     expr: |-
       group by (job, instance, etcd_cluster, cluster_id) (instance:etcd_probe_cluster:assigned or last_over_time(instance:etcd_probe_cluster:monitored{cluster_id!=""}[5m]))
-        and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured
+        and on (job, instance, etcd_cluster) timestamp(etcd_probe_endpoint_configured) > time() - 150
         unless on (job, instance) max by (job, instance) (up) == 0
   # Pages if the scrapes of every exporter of a cluster fail. No probe alert can then fire for that cluster, which may have failed together with
   # its exporters. "and on (job)" requires a recent failed scrape, of the exporter itself or of its replacement. A target that was only removed

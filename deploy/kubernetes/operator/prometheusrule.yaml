@@ -46,11 +46,11 @@ spec:
       expr: |-
         instance:etcd_probe_scrape:timestamp{etcd_cluster!=""}
           >= ignoring (etcd_cluster, cluster_id) group_left () max without (etcd_cluster, cluster_id) (instance:etcd_probe_scrape:timestamp)
-    # Those of the exporters that are still scraped. A restore can change a cluster's ID, so its earlier IDs are kept.
+    # Those of the exporters that are still scraped, which is at least every two minutes. A restore can change a cluster's ID, so earlier IDs are kept.
     - record: instance:etcd_probe_cluster:monitored
       expr: |-
         group by (job, instance, etcd_cluster, cluster_id) (instance:etcd_probe_cluster:assigned or last_over_time(instance:etcd_probe_cluster:monitored{cluster_id!=""}[5m]))
-          and on (job, instance, etcd_cluster) etcd_probe_endpoint_configured
+          and on (job, instance, etcd_cluster) timestamp(etcd_probe_endpoint_configured) > time() - 150
           unless on (job, instance) max by (job, instance) (up) == 0
     # Pages if the scrapes of every exporter of a cluster fail. No probe alert can then fire for that cluster, which may have failed together with
     # its exporters. "and on (job)" requires a recent failed scrape, of the exporter itself or of its replacement. A target that was only removed
@@ -317,13 +317,14 @@ spec:
           ),
           "host", "$1", "host", `(?:(?:127\.[0-9.]+|localhost|\[::1\]|unixs?:[^;]*)(?::[0-9]+)?;+)?\[?([^;]+?)\]?(?::[0-9]+)?(?:;.*)?`
         )))
-    # Adds etcd_member and node to endpoint alerts. The node is the host, unless an exporter there has a node label.
+    # Adds etcd_member and node to endpoint alerts. The node is the host, unless an exporter there has a node label. The last clause leaves the
+    # exporters of another rule set to that set.
     - record: etcd_endpoint:etcd_probe_member:info
       expr: |-
         group by (job, instance, etcd_cluster, etcd_endpoint, etcd_member, node) (
           instance:etcd_probe_endpoint_host:info * on (etcd_cluster, host) group_left (node) host:etcd_probe_exporter_node:info
             or on (job, instance, etcd_cluster, etcd_endpoint) label_replace(instance:etcd_probe_endpoint_host:info, "node", "$1", "host", "(.+)")
-        )
+        ) and on (job, instance, etcd_cluster) (etcd_probe_endpoint_configured or etcd_probe_endpoint_member_info)
     # One series per member ID. If several endpoints point to the same member, one of them is chosen.
     - record: etcd_member:etcd_probe_member:info
       expr: |-
@@ -508,7 +509,7 @@ spec:
       annotations:
         summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
         description: >-
-          Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. The exporter sees no fault in etcd.
+          Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. If etcd's certificates or users were just changed, its other clients may fail too.
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdProbeExporterMisconfigured" | query }}{{ .Labels.first_step }}{{ else }}Correct the exporter's user, certificates or endpoints, as its status page describes. Do not restart etcd.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdProbeExporterMisconfigured" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -530,7 +531,7 @@ spec:
           instance:etcd_probe_endpoint_stall:seconds{kind!~"in_flight|defragmentation"} unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
             or instance:etcd_probe_endpoint_stall:seconds{kind="recurring"}
             or instance:etcd_probe_endpoint_stall:seconds{kind="in_flight"} > 3 unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} == 0
-        ) and on (job, instance, etcd_cluster) (etcd_probe_endpoint_configured unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds)
+        ) unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds
     # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
     #   disk             Puts time out, and the member's WAL is blocked.
     #   apply            Puts time out, and the member does not apply committed entries.
@@ -547,7 +548,7 @@ spec:
           (
             etcd_probe_endpoint_write_stall_seconds{kind=~"disk|apply|other|recurring"} > 0
               or etcd_probe_endpoint_write_stall_seconds{kind="in_flight"} > 3 and on (etcd_cluster) etcd_probe_cluster_writable == 1
-              or instance:etcd_probe_older_exporter_stall:seconds and on (etcd_cluster) etcd_probe_endpoint_configured
+              or instance:etcd_probe_older_exporter_stall:seconds
           ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
         )
@@ -560,9 +561,9 @@ spec:
         summary: Writes through an etcd endpoint are stalled.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) is reachable, but writes through it stall ({{ if printf "instance:etcd_probe_endpoint_stall:seconds{etcd_cluster=%q,etcd_endpoint=%q,node=%q,kind='apply'}" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointWriteStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
@@ -572,7 +573,7 @@ spec:
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
           (
             etcd_probe_endpoint_write_stall_seconds{kind="disk"} > 0 and on (etcd_cluster) etcd_probe_cluster_writable == 1
-              or instance:etcd_probe_older_exporter_stall:seconds{kind="disk"} and on (etcd_cluster) etcd_probe_endpoint_configured
+              or instance:etcd_probe_older_exporter_stall:seconds{kind="disk"}
           ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="put"}
         )
@@ -585,9 +586,9 @@ spec:
         summary: etcd member disk is stalled.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): a WAL write is blocked, and writes time out.
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if only linearizable reads through an endpoint time out. An endpoint has one state at a time.
@@ -606,9 +607,9 @@ spec:
         summary: Linearizable reads through an etcd endpoint are stalled.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): linearizable reads have timed out for 1 minute.
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdEndpointReadStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointReadStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if at least three keep-alives in a row have failed, although writes succeed. The series disappears afterward, so a successful
@@ -629,9 +630,9 @@ spec:
         summary: Lease renewals through an etcd endpoint are failing.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): lease renewals have failed for 2 minutes, although writes succeed.
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages at once when the exporter has conclusive evidence of a split brain. The description lists the kinds.
@@ -727,7 +728,8 @@ spec:
     - record: etcd:exporter:info
       expr: |-
         topk by (etcd_cluster) (1, max by (etcd_cluster, instance) (
-          etcd:diagnosis:info or 0 * etcd_probe_cluster_incident_open
+          etcd:diagnosis:info and on (etcd_cluster) etcd_probe_cluster_incident_open
+            or 0 * etcd_probe_cluster_incident_open
             or group without (etcd_cluster) (etcd_probe_cluster_incident_open)
         ))
     # An isolated exporter underestimates the failure tolerance.
@@ -886,9 +888,9 @@ spec:
         summary: Watches through an etcd endpoint are not delivering events.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) has delivered no watch events for 2 minutes, although writes succeed.
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWatchStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdProbeExporterIsolated
@@ -1472,9 +1474,9 @@ spec:
         summary: etcd member WAL fsync latency is very high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 500ms).
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -1525,9 +1527,9 @@ spec:
         summary: etcd member backend commit latency is very high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 250ms).
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
@@ -1553,9 +1555,9 @@ spec:
         summary: etcd member disk is stalled.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has completed no WAL fsync for 2 minutes while the cluster keeps committing. A disk write is likely blocked.
-          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint $labels.instance) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdProbeBucketsMissing

@@ -31,14 +31,22 @@ internal sealed record Deployment(string Name, params string[] Exporters)
         Delay = Recording.ScrapeInterval,
     };
 
+    public static readonly Deployment WithoutStalenessMarkers =
+        OneExporter with { Name = "no staleness markers", Edit = RecordingEdits.WithoutStalenessMarkers };
+
     /// <summary>The deployments other than <see cref="OneExporter"/> and <see cref="SlowScrapes"/>.</summary>
     public static IReadOnlyList<Deployment> Others { get; } =
     [
         ThreeExporters,
         new("a slow and a read-only exporter", "first", "slow", "read-only"),
         OneExporter with { Name = "an unrelated cluster of the same name", Edit = recorded => recorded.Concat(LoadUnrelatedCluster()) },
-        OneExporter with { Name = "no staleness markers", Edit = RecordingEdits.WithoutStalenessMarkers },
-        ThreeExporters with { Name = "exporters that get new addresses", Edit = RecordingEdits.WithNewAddresses, Delay = 2 * Recording.ScrapeInterval },
+        WithoutStalenessMarkers,
+        ThreeExporters with
+        {
+            Name = "exporters that get new addresses",
+            Edit = RecordingEdits.WithNewAddresses,
+            Delay = Recording.ScrapeInterval, // A new series needs two samples before it counts toward a budget.
+        },
         Sidecars,
         WithoutMemberMetrics,
         OneExporter with { Name = "members that share an instance label", Edit = RecordingEdits.WithSharedMemberInstance },

@@ -56,7 +56,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         foreach (var deployment in Deployment.Others)
         {
             var pages = await AssertRowAsync(row, recording, deployment);
-            if (deployment.Delay == TimeSpan.Zero)
+            if (deployment.Delay == TimeSpan.Zero && !row.Exceptions.ContainsKey(deployment))
             {
                 baseline.Where(first => !pages.Exists(page => page.Name == first.Name && page.After <= first.After)).Should()
                     .BeEmpty($"no alert may fire later with {deployment.Name}");
@@ -91,9 +91,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         output.WriteLine($"{deployment.Name}: {string.Join(", ", alerts.OrderBy(alert => alert.After))}");
 
         var (pages, because) = (alerts.Where(alert => alert.Pages).ToList(), $"of the scorecard, with {deployment.Name}");
-        alerts.Where(alert => alert.After <= TimeSpan.Zero || alert.Name == row.MustNotFire || alert.Team == Deployment.OtherTeam).Should()
-            .BeEmpty(because);
-        alerts.Where(alert => row.IsOnlyAlert && alert.Name != row.Page?.Alert).Should().BeEmpty(because);
+        alerts.Where(alert => alert.After <= TimeSpan.Zero || Regex.IsMatch(alert.Name, row.MustNotFire)).Should().BeEmpty(because);
+        alerts.Where(alert => alert.Team == Deployment.OtherTeam).Should().BeEmpty(because);
         if (row.MustWarn is not null)
         {
             alerts.Select(alert => alert.Name).Should().Contain(row.MustWarn, because);

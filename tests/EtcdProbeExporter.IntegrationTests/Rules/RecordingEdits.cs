@@ -41,15 +41,15 @@ internal static class RecordingEdits
 
     /// <summary>Makes the target's scrapes fail from the fault on.</summary>
     public static RecordedSeries FailScrapes(this RecordedSeries series) => series.Metric == "up"
-        ? series.WithValues((value, i) => i < FaultScrape ? value : "0")
+        ? series.WithValues((value, i) => i < GetFaultScrape(series) ? value : "0")
         : series.RemoveTarget();
 
     /// <summary>Removes the target from the scrape job at the time of the fault.</summary>
-    public static RecordedSeries RemoveTarget(this RecordedSeries series) => series.Between(0, FaultScrape);
+    public static RecordedSeries RemoveTarget(this RecordedSeries series) => series.Between(0, GetFaultScrape(series));
 
     /// <summary>Replaces the target with one at a new address whose scrapes all fail, as those of a pod that cannot start do.</summary>
     public static IEnumerable<RecordedSeries> ReplaceWithFailingTarget(this RecordedSeries series) => series.Metric == "up"
-        ? [series.RemoveTarget(), series.PrefixInstance("new-").WithValues((_, i) => i < FaultScrape ? NoSample : "0")]
+        ? [series.RemoveTarget(), series.PrefixInstance("new-").WithValues((_, i) => i < GetFaultScrape(series) ? NoSample : "0")]
         : [series.RemoveTarget()];
 
     public static RecordedSeries PrefixInstance(this RecordedSeries series, string prefix) =>
@@ -57,6 +57,9 @@ internal static class RecordingEdits
 
     public static RecordedSeries Replace(this RecordedSeries series, string text, string replacement) =>
         series with { Name = series.Name.Replace(text, replacement, StringComparison.Ordinal) };
+
+    /// <summary>Returns the target's first scrape after the fault. One at the very time of the fault still succeeds.</summary>
+    private static int GetFaultScrape(RecordedSeries series) => FaultScrape + (series.Offset == TimeSpan.Zero ? 1 : 0);
 
     private static RecordedSeries Between(this RecordedSeries series, int firstScrape, int endScrape) =>
         series.WithValues((value, i) => i == endScrape ? Stale : i >= firstScrape && i < endScrape ? value : NoSample);

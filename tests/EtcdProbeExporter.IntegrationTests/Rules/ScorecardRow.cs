@@ -9,28 +9,52 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
     private const string DisruptsMember = @"(^|\. )(Stop|Restart|Replace) member";
 
-    private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60, "disk", "^(Start|Restart|Replace)|[Dd]efragment(ing)? ");
+    private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60, "disk", "^(Start|Restart|Replace|Wait)");
     private static readonly RequiredPage SlowDisk = new("EtcdWalFsyncSlow", 150, "Reduce other I/O", ChangesMember);
     private static readonly RequiredPage NotMonitored = new("EtcdClusterNotMonitored", 195, "Check etcd first", ChangesMember);
-    private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 60, "log output|Start member|disk", DisruptsMember);
+    private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 45, "log output|Start member|disk", DisruptsMember);
     private static readonly RequiredPage WritesStall = new("EtcdEndpointWriteStalled", 180, "disk", ChangesMember);
 
     public static IReadOnlyList<ScorecardRow> All { get; } =
     [
         new("hung-follower-disk", "A follower's disk hangs", HungDisk),
         new("hung-leader-disk", "The leader's disk hangs", HungDisk),
-        new("slow-disks", "fdatasync takes 8s on the leader and 1s on both followers", HungDisk),
-        new("slow-follower-disk", "fdatasync takes 1.2s on one follower", SlowDisk) { MustNotFire = "EtcdLargePacketsLost" },
-        new("stall-every-minute", "fdatasync takes 600 ms on one follower for 10s each minute", SlowDisk),
-        new("two-frozen", "Two of three members are frozen", new("EtcdQuorumLost", 45, "log output", DisruptsMember)),
-        new("two-killed", "Two of three members are killed", new("EtcdQuorumLost", 45, "Start member", DisruptsMember)),
-        new("no-space", "The database reaches its quota", new("EtcdAlarmNoSpace", 30, "database", ChangesMember)),
-        new("split-brain", "A member restarts as a separate cluster", new("EtcdSplitBrain", 30, "clients", ChangesMember)),
+        new("slow-disks", "fdatasync takes 8s on the leader and 1s on both followers", new("EtcdClusterReadsFailing", 45, "disk", ChangesMember)),
+        new("slow-follower-disk", "fdatasync takes 1.2s on one follower", SlowDisk)
+        {
+            MustNotFire = "EtcdLargePacketsLost",
+            Exceptions = { [Deployment.WithoutMemberMetrics] = WritesStall },
+        },
+        new("stall-every-minute", "fdatasync takes 600 ms on one follower for 10s each minute", SlowDisk)
+        {
+            Exceptions = { [Deployment.WithoutMemberMetrics] = null },
+        },
+
+        // An exporter that probes one member cannot count the others, or compare their data.
+        new("two-frozen", "Two of three members are frozen", new("EtcdQuorumLost", 45, "log output", DisruptsMember))
+        {
+            Exceptions = { [Deployment.Sidecars] = WritesFail },
+        },
+        new("two-killed", "Two of three members are killed", new("EtcdQuorumLost", 45, "Start member", DisruptsMember))
+        {
+            Exceptions = { [Deployment.Sidecars] = WritesFail },
+        },
+        new("split-brain", "A member restarts as a separate cluster", new("EtcdSplitBrain", 30, "clients", ChangesMember))
+        {
+            Exceptions = { [Deployment.Sidecars] = null },
+        },
         new(
             "revision-bumped-then-stopped",
             "A restore bumps the revision of one member, which then stops",
-            new("EtcdConsistencyViolation", 45, "Back up every", ChangesMember)),
-        new("hung-disk-during-defragmentation", "A defragmenting follower's disk hangs", HungDisk with { DeadlineSeconds = 150 }),
+            new("EtcdConsistencyViolation", 30, "Back up every", ChangesMember))
+        {
+            Exceptions = { [Deployment.Sidecars] = null },
+        },
+        new("no-space", "The database reaches its quota", new("EtcdAlarmNoSpace", 30, "database", ChangesMember)),
+        new("hung-disk-during-defragmentation", "A defragmenting follower's disk hangs", HungDisk with { DeadlineSeconds = 150 })
+        {
+            Exceptions = { [Deployment.WithoutMemberMetrics] = WritesStall },
+        },
         new(
             "long-leader-defragmentation",
             "A defragmentation blocks the leader for 4 minutes",
@@ -45,11 +69,15 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             Recording = "calm",
             Edit = series => series.IsMember ? [series.FailScrapes()] : series.ReplaceWithFailingTarget(),
+            Exceptions = { [Deployment.WithoutStalenessMarkers] = NotMonitored with { DeadlineSeconds = 345 } },
         },
         new(
             "role-revoked",
             "The exporter's user loses its role",
-            new("EtcdProbeExporterMisconfigured", 45, "grant-permission .*/etcd-probe/", ChangesMember)) { IsOnlyAlert = true },
+            new("EtcdProbeExporterMisconfigured", 45, "grant-permission .*/etcd-probe/", ChangesMember))
+        {
+            MustNotFire = "EtcdCluster|EtcdEndpoint|EtcdQuorumLost|EtcdNoLeader|EtcdFaultToleranceExhausted|BudgetBurn",
+        },
 
         new("calm", "No fault"),
         new("disk-hiccup", "fdatasync takes 600 ms on one follower for 10s, once"),
@@ -70,7 +98,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             Edit = series => series.Target == "second"
                 ? [series, series.PrefixInstance("additional-").FailScrapes() with { Target = Deployment.AdditionalExporter }]
                 : [series],
-            MustWarn = "EtcdProbeExporterDown",
         },
         new("exporters-removed", "All exporters are removed from the scrape job")
         {
@@ -94,10 +121,8 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 
     public string? MustWarn { get; init; }
 
-    public string? MustNotFire { get; init; }
-
-    /// <summary>Whether no alert other than <see cref="Page"/> may fire.</summary>
-    public bool IsOnlyAlert { get; init; }
+    /// <summary>A regular expression for the names of alerts that must not fire.</summary>
+    public string MustNotFire { get; init; } = "^$";
 
     /// <summary>The page, or null for none, in each deployment that lacks the evidence for <see cref="Page"/>.</summary>
     public Dictionary<Deployment, RequiredPage?> Exceptions { get; } = [];

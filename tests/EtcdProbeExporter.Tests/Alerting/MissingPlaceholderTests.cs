@@ -27,10 +27,10 @@ public sealed class MissingPlaceholderTests
     public void Every_metric_grouping_and_short_range_in_an_expression_has_its_placeholder() =>
         GetRules().Should().NotBeEmpty().And.AllSatisfy(rule => FindMissing(rule.Expression).Should().BeEmpty(rule.Name));
 
-    /// <summary>Annotations have no selectors, so they may query only recorded series, whose names contain a colon.</summary>
+    /// <summary>Annotations have no selectors, so each query must start from a recorded series, whose name contains a colon.</summary>
     [Fact]
     public void Annotations_query_only_recorded_series() => GetRules()
-        .SelectMany(rule => Regex.Matches(rule.Annotations, @"(?<=(printf ""|query `))[\w:]+(?=\{)").Select(query => query.Value))
+        .SelectMany(rule => Regex.Matches(rule.Annotations, @"(?<=(printf ""|query `)(topk\(1, ?)?)[\w:]+(?=\{)").Select(query => query.Value))
         .Should().NotBeEmpty().And.OnlyContain(series => series.Contains(':'));
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class MissingPlaceholderTests
         var code = RemoveStrings(expression);
         var groupings = Regex.Matches(code, @"\b(by|on|without|ignoring|group_left|group_right)\s*\([^()]*\betcd_cluster\b[^()]*\)")
             .Select(grouping => grouping.Value)
-            .Where(grouping => grouping != "without (etcd_cluster)" && !grouping.Contains("region", StringComparison.Ordinal));
+            .Where(grouping => !Regex.IsMatch(grouping, "^(without|ignoring)|region")); // The first two keep the other cluster labels.
 
         // The templates explain why [1m30s] does not grow.
         var ranges = Regex.Matches(code, @"\[\w+\]").Select(range => range.Value)
@@ -65,7 +65,7 @@ public sealed class MissingPlaceholderTests
     /// <summary>Treats every identifier as a metric unless it is a function, keyword, label or recorded series.</summary>
     private static IEnumerable<string> FindMetricsWithoutSelector(string query)
     {
-        var code = RemoveStrings(Regex.Replace(query, @"\b(etcd_probe_\w+\{probe|(?!etcd_probe_)\w+\{etcd)=""1""", "{"));
+        var code = RemoveStrings(Regex.Replace(query, @"(?<![\w:])((etcd_probe_|instance:)[\w:]+\{probe|(?!etcd_probe_)\w+\{etcd)=""1""", "{"));
         code = Regex.Replace(code, @"\{[^}]*\}|\[[^\]]*\]|\b(by|on|without|ignoring|group_left|group_right)\s*\([^()]*\)", " ");
         return Regex.Matches(code, @"(?<![\w:])[a-zA-Z_]\w*(?![\w:]|\s*\()").Select(name => name.Value).Except(Keywords)
             .Except(JoinedMetrics);

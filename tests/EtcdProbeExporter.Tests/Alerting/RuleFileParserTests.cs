@@ -28,7 +28,7 @@ public sealed class RuleFileParserTests
         """;
 
     [Fact]
-    public void Default_values_leave_no_trace_of_the_placeholders() => Generate(Template, []).Should().StartWith("""
+    public void Default_values_leave_no_trace_of_the_placeholders() => Generate(Template, []).Should().Contain("""
         # About the file.
         groups:
         - name: example

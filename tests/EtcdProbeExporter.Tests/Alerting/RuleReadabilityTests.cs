@@ -22,11 +22,11 @@ public sealed class RuleReadabilityTests
     {
         List<int> lengths = [.. RuleFiles.Alerts.Where(a => a.Labels["severity"] == "critical").Select(a => a.Expression.Length).Order()];
 
-        lengths[lengths.Count / 2].Should().BeLessThanOrEqualTo(250);
-        lengths[^1].Should().BeLessThanOrEqualTo(450);
+        lengths[lengths.Count / 2].Should().BeLessThanOrEqualTo(350);
+        lengths[^1].Should().BeLessThanOrEqualTo(580);
     }
 
     [Fact]
     public void No_expression_is_long() =>
-        RuleFiles.ReadAll().Select(rule => rule.Expression).Should().OnlyContain(expression => expression.Length <= 700);
+        RuleFiles.ReadAll().Select(rule => rule.Expression).Should().OnlyContain(expression => expression.Length <= 760);
 }

@@ -30,7 +30,8 @@ public sealed class RunbookStepsTests
             ? (symptom, firstStep) : ("", "");
 
         after.Should().NotBeEmpty(alert.Alert);
-        Regex.Matches(after, @"\$labels\.\w+").Select(m => m.Value).Where(label => !before.Contains(label)).Should().BeEmpty(alert.Alert);
+        Regex.Matches(Regex.Replace(after, @"\(or [^)]*\)", ""), @"\$labels\.\w+").Select(m => m.Value) // "or" allows for a missing label.
+            .Where(label => !before.Contains(label)).Should().BeEmpty(alert.Alert);
         after.Should().NotMatchRegex(@"\{(endpoint|member|node|cluster)\}");
     });
 

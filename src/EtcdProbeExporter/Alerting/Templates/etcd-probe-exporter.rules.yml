@@ -21,19 +21,19 @@ groups:
               or on (${exporter_labels}) timestamp(etcd_probe_endpoint_configured{${probe_selector}}) or timestamp(etcd_probe_exporter_build_info{${probe_selector}})
           ) or on (${exporter_labels, cluster_id}) (
             last_over_time(instance:etcd_probe_scrape:timestamp[6h]) and on (job, instance) up{${probe_selector}} == 0
-              or (last_over_time(instance:etcd_probe_scrape:timestamp[${range_5m}]) unless on (job, instance) up)
+              or (last_over_time(instance:etcd_probe_scrape:timestamp{${probe_selector}}[${range_5m}]) unless on (job, instance) up)
                 < on (job, namespace, service) group_left () 600 + max by (job, namespace, service) (instance:etcd_probe_failed_start:timestamp)
           )
       # The clusters that each exporter had in its last successful scrape. A cluster that was removed from its configuration is not among them.
       - record: instance:etcd_probe_cluster:assigned
         expr: |-
-          instance:etcd_probe_scrape:timestamp{etcd_cluster!=""}
+          instance:etcd_probe_scrape:timestamp{${probe_selector},etcd_cluster!=""}
             >= ignoring (etcd_cluster, cluster_id) group_left () max without (etcd_cluster, cluster_id) (instance:etcd_probe_scrape:timestamp)
-      # Those of the exporters that are still scraped. A restore can change a cluster's ID, so its earlier IDs are kept.
+      # Those of the exporters that are still scraped, which is at least every two minutes. A restore can change a cluster's ID, so earlier IDs are kept.
       - record: instance:etcd_probe_cluster:monitored
         expr: |-
           group by (${exporter_labels, cluster_id}) (instance:etcd_probe_cluster:assigned or last_over_time(instance:etcd_probe_cluster:monitored{cluster_id!=""}[${range_5m}]))
-            and on (${exporter_labels}) etcd_probe_endpoint_configured{${probe_selector}}
+            and on (${exporter_labels}) timestamp(etcd_probe_endpoint_configured{${probe_selector}}) > time() - 150
             unless on (job, instance) max by (job, instance) (up) == 0
       # Pages if the scrapes of every exporter of a cluster fail. No probe alert can then fire for that cluster, which may have failed together with
       # its exporters. "and on (job)" requires a recent failed scrape, of the exporter itself or of its replacement. A target that was only removed

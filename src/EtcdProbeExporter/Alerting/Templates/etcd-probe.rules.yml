@@ -47,13 +47,14 @@ groups:
             ),
             "host", "$1", "host", `(?:(?:127\.[0-9.]+|localhost|\[::1\]|unixs?:[^;]*)(?::[0-9]+)?;+)?${host}(?:;.*)?`
           )))
-      # Adds etcd_member and node to endpoint alerts. The node is the host, unless an exporter there has a node label.
+      # Adds etcd_member and node to endpoint alerts. The node is the host, unless an exporter there has a node label. The last clause leaves the
+      # exporters of another rule set to that set.
       - record: etcd_endpoint:etcd_probe_member:info
         expr: |-
           group by (${job, instance, alert_labels}) (
             instance:etcd_probe_endpoint_host:info * on (${cluster_labels, host}) group_left (node) host:etcd_probe_exporter_node:info
               or on (${series_labels}) label_replace(instance:etcd_probe_endpoint_host:info, "node", "$1", "host", "(.+)")
-          )
+          ) and on (${exporter_labels}) (etcd_probe_endpoint_configured{${probe_selector}} or etcd_probe_endpoint_member_info{${probe_selector}})
       # One series per member ID. If several endpoints point to the same member, one of them is chosen.
       - record: etcd_member:etcd_probe_member:info
         expr: |-
@@ -226,8 +227,8 @@ groups:
         annotations:
           summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. The
-            exporter sees no fault in etcd.
+            Cluster {{ $labels.etcd_cluster }} is not fully monitored: probes fail because of the exporter's own user or configuration. If
+            etcd's certificates or users were just changed, its other clients may fail too.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
@@ -245,10 +246,10 @@ groups:
       - record: instance:etcd_probe_older_exporter_stall:seconds
         expr: |-
           (
-            instance:etcd_probe_endpoint_stall:seconds{kind!~"in_flight|defragmentation"} unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1
-              or instance:etcd_probe_endpoint_stall:seconds{kind="recurring"}
-              or instance:etcd_probe_endpoint_stall:seconds{kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} unless on (${series_labels}) etcd_probe_in_flight_seconds{${probe_selector},operation="put"} == 0
-          ) and on (${exporter_labels}) (etcd_probe_endpoint_configured{${probe_selector}} unless on (${series_labels}) etcd_probe_endpoint_write_stall_seconds{${probe_selector}})
+            instance:etcd_probe_endpoint_stall:seconds{${probe_selector},kind!~"in_flight|defragmentation"} unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1
+              or instance:etcd_probe_endpoint_stall:seconds{${probe_selector},kind="recurring"}
+              or instance:etcd_probe_endpoint_stall:seconds{${probe_selector},kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} unless on (${series_labels}) etcd_probe_in_flight_seconds{${probe_selector},operation="put"} == 0
+          ) unless on (${series_labels}) etcd_probe_endpoint_write_stall_seconds{${probe_selector}}
       # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
       #   disk             Puts time out, and the member's WAL is blocked.
       #   apply            Puts time out, and the member does not apply committed entries.
@@ -265,7 +266,7 @@ groups:
             (
               etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind=~"disk|apply|other|recurring"} > 0
                 or etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
-                or instance:etcd_probe_older_exporter_stall:seconds ${in_selected_clusters}
+                or instance:etcd_probe_older_exporter_stall:seconds{${probe_selector}}
             ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
           )
@@ -302,7 +303,7 @@ groups:
           max by (${alert_labels}) (
             (
               etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="disk"} > 0 and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
-                or instance:etcd_probe_older_exporter_stall:seconds{kind="disk"} ${in_selected_clusters}
+                or instance:etcd_probe_older_exporter_stall:seconds{${probe_selector},kind="disk"}
             ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="put"}
           )
@@ -456,7 +457,8 @@ groups:
       - record: etcd:exporter:info
         expr: |-
           topk by (${cluster_labels}) (1, max by (${cluster_labels, instance}) (
-            etcd:diagnosis:info or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
+            etcd:diagnosis:info and on (${cluster_labels}) etcd_probe_cluster_incident_open{${probe_selector}}
+              or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
               or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
           ))
       # An isolated exporter underestimates the failure tolerance.

@@ -72,7 +72,7 @@ with_explanation: >-
 with_member_explanation: >-
   {{ range printf "etcd:diagnosis:info{${cluster_matchers}} and on (instance, etcd_cluster, diagnosis)
   etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" ${cluster_values} "${name}" (or $labels.etcd_member $labels.etcd_endpoint
-  $labels.instance) | query }}
+  "unknown") | query }}
 diagnosis: '${with_diagnosis}{{ .Labels.diagnosis }}{{ end }}'
 
 # The step at the end of a description, followed by the alert's own step and {{ end }}. The first_step annotation is the same without the
