@@ -142,7 +142,8 @@ internal sealed class ScenarioRun : IAsyncDisposable
             string[] user = scenario.IsStatusDenied || scenario.HasAuthentication ? ["--user", ProbeUser.Credentials] : [];
             string[] config = configFile is null ? [] : ["--config.file", configFile];
             flags = flags.Count > 0 ? flags : scenario.ExporterArguments;
-            return (name, Own(await ExporterProcess.StartAsync(["--endpoints", string.Join(',', endpoints), .. user, .. config, .. flags])));
+            string[] arguments = ["--endpoints", string.Join(',', endpoints), .. user, .. config, .. flags];
+            return (name, Own(await ExporterProcess.StartAsync(arguments)));
         }
     }
 

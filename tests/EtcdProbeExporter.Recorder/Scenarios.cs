@@ -48,7 +48,11 @@ internal static class Scenarios
             }
         }),
         new("revision-bumped-then-stopped", Minutes(3), BumpRevisionAndStopAsync),
-        new("role-revoked", Minutes(7), run => run.Etcd.EtcdctlAsync(ProbeUser.RevokeCommand)) { HasAuthentication = true, HasClients = false },
+        new("role-revoked", Minutes(7), run => run.Etcd.EtcdctlAsync(ProbeUser.RevokeCommand))
+        {
+            HasAuthentication = true,
+            HasClients = false,
+        },
 
         new("calm", Minutes(6), _ => Task.CompletedTask),
         new("disk-hiccup", Minutes(6), async run => await SlowDownBrieflyAsync(await run.Etcd.GetFollowerAsync())) { HasClients = false },
@@ -105,7 +109,8 @@ internal static class Scenarios
     private static async Task BumpRevisionAndStopAsync(ScenarioRun run)
     {
         var (etcd, bumped) = (run.Etcd, run.Etcd.Members[^1]);
-        await ClusterRestore.RestoreDataAsync(etcd, await ClusterRestore.SaveSnapshotAsync(etcd), member => member == bumped ? 1_000_000_000 : 0);
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
+        await ClusterRestore.RestoreDataAsync(etcd, snapshot, member => member == bumped ? 1_000_000_000 : 0);
         foreach (var member in etcd.Members)
         {
             member.Start();

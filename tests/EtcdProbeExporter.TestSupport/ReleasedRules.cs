@@ -16,7 +16,8 @@ internal static class ReleasedRules
 
     private static string Show(string file)
     {
-        using var git = Process.Start(new ProcessStartInfo("git", ["-C", Repository.Root, "show", file]) { RedirectStandardOutput = true })!;
+        var show = new ProcessStartInfo("git", ["-C", Repository.Root, "show", file]) { RedirectStandardOutput = true };
+        using var git = Process.Start(show)!;
         var content = git.StandardOutput.ReadToEnd();
         git.WaitForExit();
         return git.ExitCode == 0 ? content : throw new InvalidOperationException($"git cannot show {file}; a shallow clone lacks it");

@@ -12,8 +12,8 @@ internal sealed record WriteStallHistory
     public static readonly WriteStallHistory None = new();
 
     /// <summary>
-    /// How long a blocked backend may be a defragmentation, which cannot be ruled out without the member's metrics. Only the first such stall
-    /// in <see cref="OutageHistory.Window"/> gets this allowance, or a backend that keeps blocking would never alert.
+    /// How long a blocked backend may be a defragmentation, which cannot be ruled out without the member's metrics. Only the first such
+    /// stall in <see cref="OutageHistory.Window"/> gets this allowance, or a backend that keeps blocking would never alert.
     /// </summary>
     private static readonly TimeSpan DefragmentationAllowance = TimeSpan.FromSeconds(90);
 

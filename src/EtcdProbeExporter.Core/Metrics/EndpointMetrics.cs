@@ -141,7 +141,8 @@ internal static class EndpointMetrics
             "etcd_probe_endpoint_write_stall_seconds",
             "Like etcd_probe_endpoint_stall_seconds, but every kind is always present, and is 0 unless it applies. "
                 + "The kinds disk and in_flight do not require the cluster to be writable, "
-                + "because an exporter that probes only the stalled member cannot know that. The alert rules check it across all exporters.",
+                + "because an exporter that probes only the stalled member cannot know that. "
+                + "The alert rules check it across all exporters.",
             ["kind"],
             GetWriteStallSamples)
         .Gauge(

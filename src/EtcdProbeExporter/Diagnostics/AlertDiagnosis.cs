@@ -21,7 +21,9 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
         }
 
         var isCritical = diagnosis.Findings.Any(finding => finding is { Level: Severity.Critical, IsFault: true });
-        var rank = cause.IsAboutData ? DataRank : cause.IsExporterSide ? 1 : 2 + (isCritical ? 2 : 0) + (cause.RequiredEvidence.Length > 0 ? 1 : 0);
+        var rank = cause.IsAboutData ? DataRank
+            : cause.IsExporterSide ? 1
+            : 2 + (isCritical ? 2 : 0) + (cause.RequiredEvidence.Length > 0 ? 1 : 0);
         var step = problem.IsFault ? diagnosis.FirstStep : problem.Step;
         return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, rank);
     }

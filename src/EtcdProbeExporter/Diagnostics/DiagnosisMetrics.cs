@@ -15,7 +15,8 @@ internal static class DiagnosisMetrics
             diagnosis => diagnosis.FirstStep is { } step ? [step.Cause.Name, step.Text] : null)
         .Gauge(
             "etcd_probe_cluster_diagnosis_rank",
-            "Present while requests fail or are slow, or data may differ, labeled with the diagnosis and the first step that alerts about the cluster carry. "
+            "Present while requests fail or are slow, or data may differ, "
+                + "labeled with the diagnosis and the first step that alerts about the cluster carry. "
                 + "The value is from 1 to 5, and is higher for a critical problem and for a known cause. "
                 + "It is 6 for evidence that data differs or was lost. "
                 + "If several exporters probe the cluster, the alerts use the highest.",

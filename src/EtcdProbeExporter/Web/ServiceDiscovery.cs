@@ -32,7 +32,7 @@ internal static class ServiceDiscovery
             ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
 
     /// <summary>Returns one endpoint per member, so that no member is scraped twice. Members of other clusters are excluded.</summary>
-    private static IEnumerable<EndpointSnapshot> GetMemberEndpoints(ClusterState state)
+    private static List<EndpointSnapshot> GetMemberEndpoints(ClusterState state)
     {
         var excluded = state.View.Mismatch.RepeatedMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
         var endpoints = state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label)).ToList();

@@ -63,7 +63,8 @@ public sealed class NotificationTemplateTests
         notifications.Values.Should().AllSatisfy(notification =>
         {
             notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation.");
-            notification.Text.Should().StartWith("Do now: Back up.").And.Contain("Full. Only after that: Defragment.").And.NotContain("Start m2.");
+            notification.Text.Should().StartWith("Do now: Back up.").And.Contain("Full. Only after that: Defragment.")
+                .And.NotContain("Start m2.");
         });
     }
 

@@ -82,7 +82,8 @@ public sealed class DiscoveryTests
             "every member has its own endpoint",
             40);
         exporter.Log.Should().NotContain("endpoint removed").And.NotContain("discovery cannot");
-        (await exporter.GetPageAsync("/sd/etcd")).Should().ContainAll(etcd.Members.Select(m => m.Endpoint)).And.NotContain(balancer.Endpoint);
+        (await exporter.GetPageAsync("/sd/etcd")).Should().ContainAll(etcd.Members.Select(m => m.Endpoint))
+            .And.NotContain(balancer.Endpoint);
 
         static bool IsComplete(Scrape scrape, IEnumerable<EtcdMember> members) => members.All(m => scrape.Success(m, "put") == 1)
             && scrape.ClusterMetric("failure_tolerance") == 1

@@ -18,7 +18,7 @@ internal sealed record Deployment(string Name, params string[] Exporters)
 
     public static readonly Deployment ThreeExporters = new("three exporters", "first", "second", "third");
 
-    /// <summary>The first sample of a fault is up to 45s later, and an urgent alert waits for a second one. The settings stay the same.</summary>
+    /// <summary>The first sample of a fault is up to 45s later, and an urgent alert waits for a second one.</summary>
     public static readonly Deployment SlowScrapes =
         ThreeExporters with { Name = "1m scrapes", Edit = RecordingEdits.ScrapeOnceAMinute, Delay = TimeSpan.FromSeconds(105) };
 
@@ -55,7 +55,8 @@ internal sealed record Deployment(string Name, params string[] Exporters)
             Name = "two rule sets",
             Teams = [OwnTeam, OtherTeam],
             Edit = recorded => recorded.WithTeam(OwnTeam).Concat(
-                LoadUnrelatedCluster().Select(series => series.Replace("etcd_cluster=\"default\"", "etcd_cluster=\"other\"")).WithTeam(OtherTeam)),
+                LoadUnrelatedCluster().Select(series => series.Replace("etcd_cluster=\"default\"", "etcd_cluster=\"other\""))
+                    .WithTeam(OtherTeam)),
         },
     ];
 
@@ -68,7 +69,8 @@ internal sealed record Deployment(string Name, params string[] Exporters)
     public IReadOnlyList<string> Teams { get; init; } = [];
 
     public IEnumerable<RecordedSeries> SelectSeries(Recording recording) => Edit(recording.Series.Where(series =>
-        series.IsMember || series.Target == AdditionalExporter || Exporters.Any(name => series.Target.StartsWith(name, StringComparison.Ordinal))));
+        series.IsMember || series.Target == AdditionalExporter
+            || Exporters.Any(name => series.Target.StartsWith(name, StringComparison.Ordinal))));
 
     /// <summary>Returns a healthy cluster with the same name, endpoint addresses and member names.</summary>
     private static IEnumerable<RecordedSeries> LoadUnrelatedCluster() =>

@@ -26,7 +26,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     public static TheoryData<string> Scenarios { get; } = [.. ScorecardRow.All.Select(row => row.Scenario)];
 
-    public static TheoryData<string> Outages { get; } = [.. ScorecardRow.All.Where(row => row.Page is not null).Select(row => row.Scenario)];
+    public static TheoryData<string> Outages { get; } =
+        [.. ScorecardRow.All.Where(row => row.Page is not null).Select(row => row.Scenario)];
 
     [EtcdTheory("promtool")]
     [MemberData(nameof(Scenarios))]
@@ -73,7 +74,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
         foreach (var (version, metrics) in NewerMetrics)
         {
-            var older = Deployment.OneExporter.SelectSeries(recording).Where(series => !Regex.IsMatch(series.Metric, $"^etcd_probe_({metrics})$"));
+            var older = Deployment.OneExporter.SelectSeries(recording)
+                .Where(series => !Regex.IsMatch(series.Metric, $"^etcd_probe_({metrics})$"));
             (await RecordingReplay.RunAsync(older, recording.Duration, await GenerateRulesAsync("default"))).Should()
                 .Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds + 30, $"the exporter is {version}");
         }
@@ -87,7 +89,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     /// <summary>Returns the alerts that page.</summary>
     private async Task<List<FiredAlert>> AssertRowAsync(ScorecardRow row, Recording recording, Deployment deployment)
     {
-        var alerts = await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, await GetRulesAsync(deployment));
+        var rules = await GetRulesAsync(deployment);
+        var alerts = await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules);
         output.WriteLine($"{deployment.Name}: {string.Join(", ", alerts.OrderBy(alert => alert.After))}");
 
         var (pages, because) = (alerts.Where(alert => alert.Pages).ToList(), $"of the scorecard, with {deployment.Name}");
@@ -113,7 +116,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
             .BeEmpty($"no page may give such a step with {deployment.Name}");
         return pages;
 
-        static bool IsOnlyWaiting(string step) => step.StartsWith("Wait", StringComparison.Ordinal) && !step.Contains(" If ", StringComparison.Ordinal);
+        static bool IsOnlyWaiting(string step) =>
+            step.StartsWith("Wait", StringComparison.Ordinal) && !step.Contains(" If ", StringComparison.Ordinal);
     }
 
     private async Task<string[]> GetRulesAsync(Deployment deployment) => deployment.Teams.Count == 0

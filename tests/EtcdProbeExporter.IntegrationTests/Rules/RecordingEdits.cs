@@ -33,7 +33,10 @@ internal static class RecordingEdits
     public static IEnumerable<RecordedSeries> WithSharedMemberInstance(this IEnumerable<RecordedSeries> recorded) =>
         recorded.Select(series => !series.IsMember ? series : series with
         {
-            Name = Regex.Replace(series.Name, """instance="[^"]*"(,etcd_cluster="\w+"),etcd_endpoint="[^"]*",etcd_member=""", """instance="localhost:2381"$1,machine="""),
+            Name = Regex.Replace(
+                series.Name,
+                """instance="[^"]*"(,etcd_cluster="\w+"),etcd_endpoint="[^"]*",etcd_member=""",
+                """instance="localhost:2381"$1,machine="""),
         });
 
     public static IEnumerable<RecordedSeries> WithTeam(this IEnumerable<RecordedSeries> recorded, string team) =>

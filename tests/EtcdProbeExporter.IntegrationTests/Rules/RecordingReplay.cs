@@ -18,7 +18,8 @@ internal static partial class RecordingReplay
         try
         {
             var file = Path.Combine(directory.FullName, "replay.test.yml");
-            List<string> ruleFiles = [.. ruleDirectories.SelectMany(d => Directory.GetFiles(d, "*.rules.yml").Order(StringComparer.Ordinal))];
+            List<string> ruleFiles =
+                [.. ruleDirectories.SelectMany(d => Directory.GetFiles(d, "*.rules.yml").Order(StringComparer.Ordinal))];
             await File.WriteAllTextAsync(file, FormatTest(series, duration, ruleFiles));
 
             // promtool prints alerts only if they are unexpected. The test expects none, and the watchdog always fires.

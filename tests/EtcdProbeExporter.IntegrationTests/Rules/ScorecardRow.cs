@@ -19,7 +19,10 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     [
         new("hung-follower-disk", "A follower's disk hangs", HungDisk),
         new("hung-leader-disk", "The leader's disk hangs", HungDisk),
-        new("slow-disks", "fdatasync takes 8s on the leader and 1s on both followers", new("EtcdClusterReadsFailing", 45, "disk", ChangesMember)),
+        new(
+            "slow-disks",
+            "fdatasync takes 8s on the leader and 1s on both followers",
+            new("EtcdClusterReadsFailing", 45, "disk", ChangesMember)),
         new("slow-follower-disk", "fdatasync takes 1.2s on one follower", SlowDisk)
         {
             MustNotFire = "EtcdLargePacketsLost",

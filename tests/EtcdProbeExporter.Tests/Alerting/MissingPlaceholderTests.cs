@@ -30,7 +30,8 @@ public sealed class MissingPlaceholderTests
     /// <summary>Annotations have no selectors, so each query must start from a recorded series, whose name contains a colon.</summary>
     [Fact]
     public void Annotations_query_only_recorded_series() => GetRules()
-        .SelectMany(rule => Regex.Matches(rule.Annotations, @"(?<=(printf ""|query `)(topk\(1, ?)?)[\w:]+(?=\{)").Select(query => query.Value))
+        .SelectMany(rule => Regex.Matches(rule.Annotations, @"(?<=(printf ""|query `)(topk\(1, ?)?)[\w:]+(?=\{)"))
+        .Select(query => query.Value)
         .Should().NotBeEmpty().And.OnlyContain(series => series.Contains(':'));
 
     [Theory]
@@ -65,7 +66,8 @@ public sealed class MissingPlaceholderTests
     /// <summary>Treats every identifier as a metric unless it is a function, keyword, label or recorded series.</summary>
     private static IEnumerable<string> FindMetricsWithoutSelector(string query)
     {
-        var code = RemoveStrings(Regex.Replace(query, @"(?<![\w:])((etcd_probe_|instance:)[\w:]+\{probe|(?!etcd_probe_)\w+\{etcd)=""1""", "{"));
+        var code = RemoveStrings(
+            Regex.Replace(query, @"(?<![\w:])((etcd_probe_|instance:)[\w:]+\{probe|(?!etcd_probe_)\w+\{etcd)=""1""", "{"));
         code = Regex.Replace(code, @"\{[^}]*\}|\[[^\]]*\]|\b(by|on|without|ignoring|group_left|group_right)\s*\([^()]*\)", " ");
         return Regex.Matches(code, @"(?<![\w:])[a-zA-Z_]\w*(?![\w:]|\s*\()").Select(name => name.Value).Except(Keywords)
             .Except(JoinedMetrics);

@@ -37,7 +37,8 @@ public sealed class RuleGroupTests
             {
                 var available = recorded.Where(r => name != "etcd-probe-outage" || r.Group == name || r.Group == "etcd-probe-identity");
                 Regex.Matches(rule["expr"].ToString(), @"\w+:[a-z]\w+:\w+").Select(match => match.Value)
-                    .Except([.. available.Select(record => record.Name), $"{rule.Children[0].Value}"]).Should().BeEmpty($"{rule.Children[0].Value} is in {name}");
+                    .Except([.. available.Select(record => record.Name), $"{rule.Children[0].Value}"]).Should()
+                    .BeEmpty($"{rule.Children[0].Value} is in {name}");
                 recorded.AddRange(rule.Children.TryGetValue("record", out var record) ? [(name, record.ToString())] : []);
             }
         }

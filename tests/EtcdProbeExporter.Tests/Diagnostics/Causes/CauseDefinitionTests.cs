@@ -44,7 +44,7 @@ public sealed class CauseDefinitionTests
     public void No_step_says_only_to_wait() => Definitions.Where(cause => cause.Action == RemediationAction.Wait)
         .Select(cause => cause.StepTemplate).Should().NotBeEmpty().And.AllSatisfy(step => step.Should().Contain(". If "));
 
-    /// <summary>The gate withholds these steps while data may differ.</summary>
+    /// <summary>The gate denies these steps while data may differ.</summary>
     [Fact]
     public void Every_step_that_starts_a_member_is_marked() => Definitions
         .Where(cause => Regex.IsMatch(cause.StepTemplate, @"\b[Ss]tart (member|it|any|the)\b"))
