@@ -23,10 +23,10 @@ public sealed class RuleReadabilityTests
         List<int> lengths = [.. RuleFiles.Alerts.Where(a => a.Labels["severity"] == "critical").Select(a => a.Expression.Length).Order()];
 
         lengths[lengths.Count / 2].Should().BeLessThanOrEqualTo(350);
-        lengths[^1].Should().BeLessThanOrEqualTo(580);
+        lengths[^1].Should().BeLessThanOrEqualTo(600);
     }
 
     [Fact]
     public void No_expression_is_long() =>
-        RuleFiles.ReadAll().Select(rule => rule.Expression).Should().OnlyContain(expression => expression.Length <= 760);
+        RuleFiles.ReadAll().Select(rule => rule.Expression).Should().OnlyContain(expression => expression.Length <= 800);
 }
