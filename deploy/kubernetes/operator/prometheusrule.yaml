@@ -724,6 +724,8 @@ spec:
             unless on (job, instance, etcd_cluster) etcd_probe_target_success_timestamp_seconds
             unless on (etcd_cluster) (etcd_probe_cluster_diagnosis_rank or increase(etcd_probe_consistency_violations_total[1h]) > 0)
         ))
+      labels:
+        source: older_exporter
     # For links: the exporter whose diagnosis is used, or else any. The last operand serves alerts that have no etcd_cluster label.
     - record: etcd:exporter:info
       expr: |-

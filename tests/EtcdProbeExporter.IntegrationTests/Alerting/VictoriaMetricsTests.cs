@@ -18,8 +18,9 @@ public sealed class VictoriaMetricsTests(ITestOutputHelper output)
     [EtcdFact("victoria-metrics", "prometheus-alertmanager", "strace")]
     public async Task Follower_with_stalled_WAL_pages_with_its_member_labels()
     {
-        await using var stack = await AlertingStack.StartAsync(
-            await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { UseVictoriaMetrics = true });
+        // VictoriaMetrics shows a new series up to 10s late. The diagnosis passes through two, and the stall through none.
+        var options = new AlertingOptions { UseVictoriaMetrics = true, MinForDuration = TimeSpan.FromSeconds(30) };
+        await using var stack = await AlertingStack.StartAsync(await EtcdCluster.StartAsync(), output.WriteLine, options);
         var hung = await stack.Etcd.GetFollowerAsync();
 
         var faultStartedAt = Stopwatch.GetTimestamp();

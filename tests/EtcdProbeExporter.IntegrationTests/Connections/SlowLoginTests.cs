@@ -51,7 +51,8 @@ public sealed class SlowLoginTests
     [EtcdFact]
     public async Task Check_reports_its_own_login_on_idle_members_with_an_expensive_password_hash()
     {
-        await using var etcd = await StartAsync(3, "--bcrypt-cost", "15");
+        // On etcd 3.4, every member hashes a new password while it applies the request, which times out after 5s plus two election timeouts.
+        await using var etcd = await StartAsync(3, "--bcrypt-cost", "15", "--election-timeout", "4000");
         await EnableAuthAsync(etcd);
 
         var (_, output, _) = await CheckAsync(etcd, "--probe.timeout", "800ms");

@@ -45,7 +45,7 @@ public sealed class ChartDistributionTests
 
         cluster.Probe.ElectionTimeout.TotalSeconds.Should().Be(test.Seconds, test.Values);
         $"{RuleValuesLoader.Load(cluster).GetNumber("EtcdWalFsyncSlow.page")}".Should().Be(test.Threshold, test.Values);
-        $"{page["expr"]}".Split('\n')[0].Should().EndWith($"> {test.Threshold}", test.Values);
+        $"{page["expr"]}".Split('\n')[1].Should().EndWith($"> {test.Threshold}", test.Values);
     });
 
     [HelmFact]

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Exporter;
@@ -34,11 +35,11 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public async Task Scenario_pages_on_time_or_not_at_all(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var recording = row.Load();
+        var alerts = await ReplayAsync(row, [Deployment.OneExporter, Deployment.SlowScrapes]);
 
         using var allFailures = new AssertionScope();
-        var pages = await AssertRowAsync(row, recording, Deployment.OneExporter);
-        var slowPages = await AssertRowAsync(row, recording, Deployment.SlowScrapes);
+        var pages = AssertRow(row, Deployment.OneExporter, alerts);
+        var slowPages = AssertRow(row, Deployment.SlowScrapes, alerts);
         var expected = row.Page is null ? "no page" : $"{row.Page.Alert} within {row.Page.DeadlineSeconds}s";
         (await File.ReadAllLinesAsync(Path.Combine(Repository.Root, "docs", "accuracy.md")))
             .Where(line => line.StartsWith($"| {row.Description} |", StringComparison.Ordinal)).Should()
@@ -50,13 +51,13 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public async Task Scenario_has_the_same_result_in_every_deployment(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var recording = row.Load();
+        var alerts = await ReplayAsync(row, [Deployment.OneExporter, .. Deployment.Others]);
 
         using var allFailures = new AssertionScope();
-        var baseline = await AssertRowAsync(row, recording, Deployment.OneExporter);
+        var baseline = AssertRow(row, Deployment.OneExporter, alerts);
         foreach (var deployment in Deployment.Others)
         {
-            var pages = await AssertRowAsync(row, recording, deployment);
+            var pages = AssertRow(row, deployment, alerts);
             if (deployment.Delay == TimeSpan.Zero && !row.Exceptions.ContainsKey(deployment))
             {
                 baseline.Where(first => !pages.Exists(page => page.Name == first.Name && page.After <= first.After)).Should()
@@ -86,11 +87,27 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     private static string FormatFirst(List<FiredAlert> pages) =>
         pages.Count == 0 ? "none" : $"{(int)pages.Min(page => page.After).TotalSeconds}s";
 
-    /// <summary>Returns the alerts that page.</summary>
-    private async Task<List<FiredAlert>> AssertRowAsync(ScorecardRow row, Recording recording, Deployment deployment)
+    /// <summary>Replays the deployments concurrently, because the tests of one class would otherwise use a single CPU.</summary>
+    private async Task<IReadOnlyDictionary<Deployment, IReadOnlyList<FiredAlert>>> ReplayAsync(
+        ScorecardRow row, IReadOnlyList<Deployment> deployments)
     {
-        var rules = await GetRulesAsync(deployment);
-        var alerts = await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules);
+        var (recording, rules) = (row.Load(), new Dictionary<Deployment, string[]>());
+        var replays = new ConcurrentDictionary<Deployment, IReadOnlyList<FiredAlert>>();
+        foreach (var deployment in deployments)
+        {
+            rules[deployment] = await GetRulesAsync(deployment);
+        }
+
+        await Parallel.ForEachAsync(deployments, async (deployment, _) => replays[deployment] =
+            await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment]));
+        return replays;
+    }
+
+    /// <summary>Returns the alerts that page.</summary>
+    private List<FiredAlert> AssertRow(
+        ScorecardRow row, Deployment deployment, IReadOnlyDictionary<Deployment, IReadOnlyList<FiredAlert>> replays)
+    {
+        var alerts = replays[deployment];
         output.WriteLine($"{deployment.Name}: {string.Join(", ", alerts.OrderBy(alert => alert.After))}");
 
         var (pages, because) = (alerts.Where(alert => alert.Pages).ToList(), $"of the scorecard, with {deployment.Name}");

@@ -453,6 +453,8 @@ groups:
               unless on (${exporter_labels}) etcd_probe_target_success_timestamp_seconds{${probe_selector}}
               unless on (${cluster_labels}) (etcd_probe_cluster_diagnosis_rank{${probe_selector}} or increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0)
           ))
+        labels:
+          source: older_exporter
       # For links: the exporter whose diagnosis is used, or else any. The last operand serves alerts that have no etcd_cluster label.
       - record: etcd:exporter:info
         expr: |-
