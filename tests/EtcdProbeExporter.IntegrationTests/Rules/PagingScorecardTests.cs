@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Support;
 using FluentAssertions.Execution;
