@@ -52,7 +52,7 @@ internal static partial class ExporterHost
             return ExitCode.Usage;
         }
 
-        using var hangup = ReloadOnHangup(app.Services.GetRequiredService<ProbingService>());
+        using var hangup = ReloadOnHangup(app.Services.GetRequiredService<ExporterService>());
         return await ServeAsync(app, configuration, loggerFactory.CreateLogger(LogCategories.Hosting), cancellationToken);
     }
 
@@ -75,11 +75,11 @@ internal static partial class ExporterHost
     }
 
 #pragma warning disable RS0030 // SIGHUP is the only handled signal that does not stop the process.
-    private static PosixSignalRegistration ReloadOnHangup(ProbingService probing) =>
+    private static PosixSignalRegistration ReloadOnHangup(ExporterService exporter) =>
         PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
         {
             signal.Cancel = true; // The default action would terminate the process.
-            _ = probing.ReloadAsync();
+            _ = exporter.ReloadAsync();
         });
 #pragma warning restore RS0030
 

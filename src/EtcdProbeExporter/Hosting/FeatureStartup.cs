@@ -43,7 +43,7 @@ internal static class FeatureStartup
     public static WebApplication UseProbing(this WebApplication app)
     {
         var configuration = app.Services.GetRequiredService<LoadedConfiguration>().Configuration;
-        if (app.Services.GetRequiredService<ClusterManager>().Prepare(configuration.Clusters) is { } error)
+        if (app.Services.GetRequiredService<ClusterRegistry>().Prepare(configuration.Clusters) is { } error)
         {
             throw new StartupException(error);
         }

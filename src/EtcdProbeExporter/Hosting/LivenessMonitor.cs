@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Hosting;
 /// <param name="getClusters">Returns the monitored clusters.</param>
 /// <param name="onAlive">Called after each check that passes.</param>
 internal sealed partial class LivenessMonitor(
-    Func<IReadOnlyList<MonitoredCluster>> getClusters, Action onAlive, PauseDetector pauses, InternalErrorReporter errors, ILogger logger)
+    Func<IReadOnlyList<ClusterReporter>> getClusters, Action onAlive, PauseDetector pauses, InternalErrorReporter errors, ILogger logger)
     : BackgroundService
 {
     public static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(2);

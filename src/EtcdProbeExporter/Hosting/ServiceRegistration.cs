@@ -35,11 +35,11 @@ internal static class ServiceRegistration
             provider.CreateLogger(LogCategories.Probing)));
 
     public static IServiceCollection AddProbing(this IServiceCollection services) => services
-        .AddSingleton<ClusterManager>()
+        .AddSingleton<ClusterRegistry>()
         .AddSingleton<ReloadReporter>()
-        .AddSingleton<ProbingService>()
-        .AddSingleton<IExporterStatus>(provider => provider.GetRequiredService<ProbingService>())
-        .AddHostedService(provider => provider.GetRequiredService<ProbingService>())
+        .AddSingleton<ExporterService>()
+        .AddSingleton<IExporterStatus>(provider => provider.GetRequiredService<ExporterService>())
+        .AddHostedService(provider => provider.GetRequiredService<ExporterService>())
         .AddHostedService(CreateLivenessMonitor);
 
     public static IServiceCollection AddWeb(this IServiceCollection services, WebConfiguration web)
@@ -61,10 +61,10 @@ internal static class ServiceRegistration
 
     private static LivenessMonitor CreateLivenessMonitor(IServiceProvider provider)
     {
-        var manager = provider.GetRequiredService<ClusterManager>();
+        var registry = provider.GetRequiredService<ClusterRegistry>();
         var logger = provider.CreateLogger(LogCategories.Hosting);
         return new LivenessMonitor(
-            () => manager.Clusters,
+            () => registry.Clusters,
             new SystemdWatchdog(provider.GetRequiredService<CliEnvironment>().SystemdWatchdogSocket, logger).SendKeepAlive,
             provider.GetRequiredService<PauseDetector>(),
             provider.GetRequiredService<InternalErrorReporter>(),

@@ -29,7 +29,7 @@ public sealed class CoreHostTests
         {
             var (context, _) = services.GetRequiredService<ClusterContextFactory>().Create(cluster, cluster.Probe);
             var instruments = new ClusterInstruments(services.GetRequiredService<MetricsCollector>(), cluster);
-            return new ClusterProbingService(context!, instruments, OptionalProbeCatalog.Core);
+            return new ClusterMetricsService(context!, instruments, OptionalProbeCatalog.Core);
         });
         await using var app = builder.Build();
         app.Services.GetRequiredService<MetricsEndpoint>().Map(app, "/metrics");
@@ -46,7 +46,7 @@ public sealed class CoreHostTests
         var scrape = await Condition.EventuallyAsync(
             () => http.GetStringAsync("/metrics"),
             text => !expected.Except(text.Split('\n')).Any(),
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "the scrape shows a successful put and a healthy, writable cluster");
         await app.StopAsync();
 

@@ -17,7 +17,7 @@ public sealed class LivenessMonitorTests : IDisposable
     private readonly ManualTimeProvider _time = new();
     private readonly MetricsCollector _metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions);
     private readonly RecordingLogger<LivenessMonitor> _logger = new();
-    private readonly List<MonitoredCluster> _clusters = [];
+    private readonly List<ClusterReporter> _clusters = [];
     private readonly LivenessMonitor _monitor;
     private long _pendingWorkItems;
     private bool _wasAlive;
@@ -120,7 +120,7 @@ public sealed class LivenessMonitorTests : IDisposable
         _port.Dispose();
     }
 
-    private MonitoredCluster Add(string name, double interval = 5, TimeProvider? time = null)
+    private ClusterReporter Add(string name, double interval = 5, TimeProvider? time = null)
     {
         var configuration = new ClusterConfiguration
         {
@@ -132,11 +132,11 @@ public sealed class LivenessMonitorTests : IDisposable
         return _clusters[^1];
     }
 
-    private Task<bool> RunAsync(int seconds, params MonitoredCluster[] running) =>
+    private Task<bool> RunAsync(int seconds, params ClusterReporter[] running) =>
         RunAsync(seconds, new ProbeEvent.Started(ProbeOperation.Put, TimeSpan.Zero), running);
 
     /// <summary>Before each check, evaluates the running clusters and sends them the tick. Returns the last result.</summary>
-    private async Task<bool> RunAsync(int seconds, ProbeEvent tick, params MonitoredCluster[] running)
+    private async Task<bool> RunAsync(int seconds, ProbeEvent tick, params ClusterReporter[] running)
     {
         for (var elapsed = TimeSpan.Zero; elapsed.TotalSeconds < seconds; elapsed += LivenessMonitor.CheckInterval)
         {

@@ -11,16 +11,16 @@ namespace EtcdProbeExporter.Hosting;
 /// Owns the monitored clusters. A new configuration restarts only the clusters that changed, so the others keep their connections, counters
 /// and history. The properties can be read from any thread, but calls to the methods must not overlap.
 /// </summary>
-internal sealed partial class ClusterManager(
+internal sealed partial class ClusterRegistry(
     ClusterContextFactory contexts, MetricsCollector metrics, HistoryStore history, CliEnvironment environment,
     ILoggerFactory loggerFactory)
 {
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
-    private volatile List<MonitoredCluster> _clusters = []; // Copy-on-write.
+    private volatile List<ClusterReporter> _clusters = []; // Copy-on-write.
     private IReadOnlyList<ClusterContext> _prepared = [];
 
     /// <summary>The monitored clusters, in configuration order.</summary>
-    public IReadOnlyList<MonitoredCluster> Clusters => _clusters;
+    public IReadOnlyList<ClusterReporter> Clusters => _clusters;
 
     public IReadOnlyList<ClusterConfiguration> Configurations => [.. _clusters.Select(cluster => cluster.Context.Configuration)];
 
@@ -86,16 +86,16 @@ internal sealed partial class ClusterManager(
     public Task StopAsync() => Task.WhenAll(_clusters.Select(cluster => cluster.StopAsync()));
 
     /// <summary>Returns an instance for each prepared cluster. If one cannot be created, the running clusters are not affected.</summary>
-    private List<MonitoredCluster> CreateClusters(List<MonitoredCluster> running)
+    private List<ClusterReporter> CreateClusters(List<ClusterReporter> running)
     {
-        var clusters = new List<MonitoredCluster>();
+        var clusters = new List<ClusterReporter>();
         try
         {
             foreach (var context in _prepared)
             {
                 var existing = running.Find(c => c.Context.Name == context.Name);
                 var isUnchanged = ReferenceEquals(existing?.Context, context);
-                clusters.Add(isUnchanged ? existing! : new MonitoredCluster(context, metrics, history, existing));
+                clusters.Add(isUnchanged ? existing! : new ClusterReporter(context, metrics, history, existing));
             }
 
             return clusters;

@@ -13,8 +13,8 @@ namespace EtcdProbeExporter.Hosting;
 /// The hosted service that starts and stops probing and reloads the configuration, on request or when the file changes. Reloads run one at
 /// a time. An invalid configuration is reported, and the previous one stays in effect.
 /// </summary>
-internal sealed class ProbingService(
-    LoadedConfiguration loaded, ClusterManager manager, ReloadReporter reloadReporter, InternalErrorReporter errors, TimeProvider time)
+internal sealed class ExporterService(
+    LoadedConfiguration loaded, ClusterRegistry registry, ReloadReporter reloadReporter, InternalErrorReporter errors, TimeProvider time)
     : IHostedService, IExporterStatus, IDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
@@ -25,25 +25,25 @@ internal sealed class ProbingService(
 
     public string Version => BuildInformation.Current.Version;
 
-    public string Configuration => EffectiveConfiguration.Format(loaded.Configuration with { Clusters = manager.Configurations });
+    public string Configuration => EffectiveConfiguration.Format(loaded.Configuration with { Clusters = registry.Configurations });
 
     public ShardConfiguration Shard => loaded.Configuration.Shard;
 
-    public bool IsReady => manager.Clusters.All(cluster => cluster.IsReady);
+    public bool IsReady => registry.Clusters.All(cluster => cluster.IsReady);
 
-    public string? LivenessError => manager.Clusters
+    public string? LivenessError => registry.Clusters
         .Select(cluster => cluster.Liveness.Error is { } error ? $"cluster {cluster.Context.Name}: {error}" : null)
         .FirstOrDefault(error => error is not null);
 
-    public IReadOnlyList<ClusterReport> GetClusterReports() => [.. manager.Clusters.Select(cluster => cluster.Latest)];
+    public IReadOnlyList<ClusterReport> GetClusterReports() => [.. registry.Clusters.Select(cluster => cluster.Latest)];
 
-    public ClusterProber? FindProber(string cluster) => manager.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.ActiveProber;
+    public ClusterProber? FindProber(string cluster) => registry.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.ActiveProber;
 
-    public ClusterContext? FindClusterContext(string cluster) => manager.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.Context;
+    public ClusterContext? FindClusterContext(string cluster) => registry.Clusters.FirstOrDefault(c => c.Context.Name == cluster)?.Context;
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        await manager.ApplyPreparedAsync();
+        await registry.ApplyPreparedAsync();
         _reloadLock.Release();
         var poller = new FilePoller(loaded.Configuration.AutoReloadInterval, time);
         _pollingTask = poller.RunAsync(DetectConfigChangeAsync, ReloadAsync, _stopping.Token);
@@ -54,7 +54,7 @@ internal sealed class ProbingService(
         await _stopping.CancelAsync();
         await _pollingTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The loop ends only by cancellation.
         await _reloadLock.WaitAsync(CancellationToken.None);
-        await manager.StopAsync();
+        await registry.StopAsync();
     }
 
     /// <summary>Reloads the configuration. Returns the errors, or an empty list if the new configuration is in effect.</summary>
@@ -64,7 +64,7 @@ internal sealed class ProbingService(
         try
         {
             var configErrors = await LoadAndApplyAsync();
-            reloadReporter.Report(configErrors, manager.Clusters.Count);
+            reloadReporter.Report(configErrors, registry.Clusters.Count);
             return configErrors;
         }
         finally
@@ -87,7 +87,7 @@ internal sealed class ProbingService(
         try
         {
             var (configErrors, currentClusters) = GetContent(await loaded.Reload());
-            var (lastErrors, lastClusters) = _lastAttempt is { } lastAttempt ? GetContent(lastAttempt) : ([], manager.Configurations);
+            var (lastErrors, lastClusters) = _lastAttempt is { } lastAttempt ? GetContent(lastAttempt) : ([], registry.Configurations);
             return configErrors.SequenceEqual(lastErrors) && currentClusters.SequenceEqual(lastClusters)
                 ? null
                 : string.Join('\n', [.. configErrors, .. currentClusters.Select(c => c.ToString())]);
@@ -112,12 +112,12 @@ internal sealed class ProbingService(
                 return [.. result.Errors.Select(e => e.ToString())];
             }
 
-            if (manager.Prepare(result.Configuration.Clusters) is { } error)
+            if (registry.Prepare(result.Configuration.Clusters) is { } error)
             {
                 return [error];
             }
 
-            await manager.ApplyPreparedAsync();
+            await registry.ApplyPreparedAsync();
             return [];
         }
         catch (Exception e)

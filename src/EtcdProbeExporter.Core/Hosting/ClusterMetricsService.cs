@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Hosting;
 /// Probes one cluster and exports the results until it is disposed. Each probe event updates the counters and histograms, and each
 /// evaluated state updates the gauges.
 /// </summary>
-internal sealed class ClusterProbingService : IHostedService, IDisposable
+internal sealed class ClusterMetricsService : IHostedService, IDisposable
 {
     private readonly ClusterInstruments _instruments;
     private readonly CancellationTokenSource _stop = new();
@@ -19,9 +19,9 @@ internal sealed class ClusterProbingService : IHostedService, IDisposable
     /// <param name="instruments">The cluster's series. This service disposes them, even if its constructor fails.</param>
     /// <param name="observer">Receives the events and states instead of the instruments, and must pass them on.</param>
     /// <param name="previous">The service for the cluster's previous configuration, if any.</param>
-    public ClusterProbingService(
+    public ClusterMetricsService(
         ClusterContext cluster, ClusterInstruments instruments, OptionalProbeCatalog probes, IClusterObserver? observer = null,
-        ClusterProbingService? previous = null)
+        ClusterMetricsService? previous = null)
     {
         _instruments = instruments;
         try

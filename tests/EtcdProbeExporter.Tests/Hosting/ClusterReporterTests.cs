@@ -9,13 +9,13 @@ using EtcdProbeExporter.Tests.Metrics;
 namespace EtcdProbeExporter.Tests.Hosting;
 
 /// <summary>Tests a monitored cluster whose only endpoint is unreachable.</summary>
-public sealed class MonitoredClusterTests : IDisposable
+public sealed class ClusterReporterTests : IDisposable
 {
     private readonly ClosedPort _port = new();
     private readonly MetricsCollector _metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions);
-    private readonly MonitoredCluster _cluster;
+    private readonly ClusterReporter _cluster;
 
-    public MonitoredClusterTests() => _cluster = CreateCluster();
+    public ClusterReporterTests() => _cluster = CreateCluster();
 
     [Fact]
     public async Task State_is_available_immediately_and_includes_findings_and_the_incident()
@@ -62,7 +62,7 @@ public sealed class MonitoredClusterTests : IDisposable
     public void Report_shows_an_internal_error_when_evaluations_have_stopped()
     {
         var time = new ManualTimeProvider();
-        using var cluster = new MonitoredCluster(
+        using var cluster = new ClusterReporter(
             TestDependencies.CreateClusterContext(Cluster, time), _metrics, new HistoryStore(time, null));
         var evaluated = cluster.Latest;
 
@@ -110,10 +110,10 @@ public sealed class MonitoredClusterTests : IDisposable
 
     private ClusterConfiguration Cluster => new() { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", _port.Number)] };
 
-    private MonitoredCluster CreateCluster() =>
+    private ClusterReporter CreateCluster() =>
         new(TestDependencies.CreateClusterContext(Cluster), _metrics, new HistoryStore(TimeProvider.System, null));
 
-    private MonitoredCluster CreateSuccessor(MonitoredCluster predecessor, TimeProvider time) =>
+    private ClusterReporter CreateSuccessor(ClusterReporter predecessor, TimeProvider time) =>
         new(TestDependencies.CreateClusterContext(Cluster, time), _metrics, new HistoryStore(time, null), predecessor);
 
     private async Task<Dictionary<string, double>> GetSeriesAsync()

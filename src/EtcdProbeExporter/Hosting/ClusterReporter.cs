@@ -11,21 +11,21 @@ using EtcdProbeExporter.Probing.Optional;
 namespace EtcdProbeExporter.Hosting;
 
 /// <summary>
-/// Ties a <see cref="ClusterProbingService"/> to the cluster's history. Probe events and evaluated states are forwarded to the history and
-/// to the metrics. The cluster's series are exported until this object is disposed.
+/// Turns the states of a <see cref="ClusterMetricsService"/> into reports, by adding the diagnosis and the cluster's history. It forwards
+/// probe events and states to the history and to the metrics. The cluster's series are exported until this object is disposed.
 /// </summary>
 /// <remarks>
 /// When a reload changes a cluster, the new instance starts on standby. Its predecessor keeps probing and publishing until the new instance
 /// has completed a probe round, so that the series have neither a gap nor stale values.
 /// </remarks>
-internal sealed class MonitoredCluster : IClusterObserver, IDisposable
+internal sealed class ClusterReporter : IClusterObserver, IDisposable
 {
     /// <summary>Limits how long the previous configuration stays in use if the new probe interval is very long.</summary>
     private static readonly TimeSpan MaxStandbyDuration = TimeSpan.FromMinutes(2);
 
     private readonly HistoryStore _historyStore;
     private readonly ClusterInstruments _instruments;
-    private readonly ClusterProbingService _service;
+    private readonly ClusterMetricsService _service;
     private readonly Lock _lock = new(); // A successor takes its own lock before its predecessor's.
     private readonly long _standbyStartedAt; // Inherited from a predecessor on standby, so that reloads do not extend the limit.
     private readonly bool _wasPredecessorReady;
@@ -34,12 +34,12 @@ internal sealed class MonitoredCluster : IClusterObserver, IDisposable
     private bool _isRetired; // Whether this instance has stopped publishing.
     private bool _isDisposed;
     private ClusterState? _initialState; // The state before the first probe, in which everything is unknown.
-    private volatile MonitoredCluster? _predecessor; // Null unless this instance is on standby.
+    private volatile ClusterReporter? _predecessor; // Null unless this instance is on standby.
     private volatile ClusterHistory? _history; // Null while this instance is on standby.
     private volatile ClusterReport? _latest;
 
     /// <param name="predecessor">The instance that monitors this cluster with the previous configuration, if any.</param>
-    public MonitoredCluster(ClusterContext context, MetricsCollector metrics, HistoryStore history, MonitoredCluster? predecessor = null)
+    public ClusterReporter(ClusterContext context, MetricsCollector metrics, HistoryStore history, ClusterReporter? predecessor = null)
     {
         Context = context;
         Liveness = new ClusterLiveness(context.Probe);
@@ -48,7 +48,7 @@ internal sealed class MonitoredCluster : IClusterObserver, IDisposable
         _standbyStartedAt = predecessor?._predecessor is not null ? predecessor._standbyStartedAt : context.Time.GetTimestamp();
         _wasPredecessorReady = predecessor?.IsReady == true;
         _instruments = new ClusterInstruments(metrics, context.Configuration, isStandby: predecessor is not null);
-        _service = new ClusterProbingService(context, _instruments, FeatureProbes.All, this, predecessor?._service);
+        _service = new ClusterMetricsService(context, _instruments, FeatureProbes.All, this, predecessor?._service);
     }
 
     public ClusterContext Context { get; }
@@ -123,7 +123,7 @@ internal sealed class MonitoredCluster : IClusterObserver, IDisposable
 
     /// <summary>Stops and disposes an instance that is replaced on standby, so that rapid reloads do not multiply the load.</summary>
     /// <returns>The active instance, which the caller must stop later, and the stop task. Null if this instance is active.</returns>
-    private (MonitoredCluster Active, Task StopTask)? StopIfOnStandby()
+    private (ClusterReporter Active, Task StopTask)? StopIfOnStandby()
     {
         lock (_lock)
         {
