@@ -103,7 +103,9 @@ for tool; do
     IFS=, read -ra binaries <<<"$names"
     directory=$root/artifacts/$directory file=$work/${url##*/} pin="$checksum $url"
     if is_current "$directory" "$pin" "${binaries[@]}"; then continue; fi
-    install_packages curl:curl ca-certificates:update-ca-certificates unzip:unzip zstd:zstd
+    packages=(curl:curl ca-certificates:update-ca-certificates)
+    [[ $url != *.conda ]] || packages+=(unzip:unzip zstd:zstd)
+    install_packages "${packages[@]}" || { unavailable+=("$tool"); break; }
     log_step "fetching ${url##*/}"
     obtain "$source" "$checksum" "$url" "$file" || { unavailable+=("$tool"); break; }
     unpacked=$(mktemp -d -p "$work")

@@ -3,7 +3,7 @@
 # downloads the tools that eng/tools.txt pins into artifacts/.
 #   ./eng/install-test-tools.sh --all             also obtain the tools of the full run; TEST_ALL=true has the same effect
 #   ./eng/install-test-tools.sh ... RELEASE...    also obtain these etcd releases, such as 3.7, unless ETCD_RELEASES provides them
-# If a tool that Debian does not package is unavailable, its tests are skipped. With CI=true, or for a named RELEASE, that is an error.
+# If a tool cannot be obtained, as without sudo, its tests are skipped. With CI=true, or for a named RELEASE, that is an error.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -24,8 +24,8 @@ is_provided() { [[ " ${provided[*]} " == *" $1 "* ]]; }
 # The simulated nodes of the runbook tests use the user and the configuration file of the system's etcd package.
 packages=(etcd-server:etcd etcd-client:etcdctl prometheus:prometheus prometheus-alertmanager:amtool strace:strace iproute2:ip
   nftables:nft faketime:faketime procps:pkill util-linux:setsid curl:curl ca-certificates:update-ca-certificates unzip:unzip zstd:zstd)
-required=(etcd-3.4 etcd-3.5 etcd-3.5-root promtool-old promtool-new)
-optional=(helm kubectl)
+required=()
+optional=(etcd-3.5 promtool-old promtool-new helm kubectl)
 
 all=${TEST_ALL:-}
 for argument; do
@@ -37,19 +37,19 @@ for argument; do
 done
 if [ "$all" = true ]; then
   packages+=(chromium:chromium g++:gcc)
-  required+=(prometheus-new victoria-metrics)
-  optional+=(kubernetes)
-  for tool in etcd-3.6 etcd-3.7 kine; do
+  optional+=(etcd-3.5-root prometheus-new victoria-metrics kubernetes)
+  for tool in etcd-3.4 etcd-3.6 etcd-3.7 kine; do
     is_provided "$tool" || optional+=("$tool")
   done
 fi
 
-install_packages "${packages[@]}"
-install_packages promtool:promtool # Debian 12 includes it in the prometheus package, and later releases package it separately.
-"$root/eng/fetch-tools.sh" "${required[@]}"
-"$root/eng/fetch-tools.sh" "${optional[@]}" || {
-  [[ $? == 2 && ${CI:-} != true ]] || exit 1
+allow_skipping() {
+  [ "${CI:-}" != true ] || exit 1
   warn "the tests that need these tools will be skipped"
 }
+# Debian 12 includes promtool in the prometheus package, and later releases package it separately.
+{ install_packages "${packages[@]}" && install_packages promtool:promtool; } || allow_skipping
+[ ${#required[@]} = 0 ] || "$root/eng/fetch-tools.sh" "${required[@]}"
+"$root/eng/fetch-tools.sh" "${optional[@]}" || { [ $? = 2 ] && allow_skipping; } || exit 1
 # The API server tests look for helm next to kubectl.
 [[ ! -x $root/artifacts/helm/helm || ! -d $kubernetes/bin ]] || ln -sf ../../helm/helm "$kubernetes/bin/helm"

@@ -9,6 +9,8 @@ warn() { printf 'warning: %s\n' "$*" >&2; }
 
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
+can_become_root() { [ "$(id -u)" = 0 ] || { command -v sudo >/dev/null && { sudo -n true 2>/dev/null || sudo -v; }; }; }
+
 as_root() {
   if [ "$(id -u)" = 0 ]; then
     "$@"
@@ -19,14 +21,18 @@ as_root() {
   fi
 }
 
-# install_packages PACKAGE:COMMAND...: installs each PACKAGE whose COMMAND is missing, without starting its services.
+# install_packages PACKAGE:COMMAND...: installs each PACKAGE whose COMMAND is missing, without starting its services. Returns 1,
+# with a warning, if this user or this system cannot install packages.
 install_packages() {
   local missing=() entry
   for entry in "$@"; do
     [ -n "$(type -P "${entry#*:}" || ls "/usr/sbin/${entry#*:}" 2>/dev/null)" ] || missing+=("${entry%%:*}")
   done
   [ ${#missing[@]} -gt 0 ] || return 0
-  command -v apt-get >/dev/null || die "apt-get not found; install these packages manually: ${missing[*]}"
+  if ! command -v apt-get >/dev/null || ! can_become_root; then
+    warn "cannot install these packages without apt-get and root or sudo: ${missing[*]}"
+    return 1
+  fi
   log_step "installing ${missing[*]}"
   # Debian starts services on installation unless policy-rc.d forbids it. etcd and Prometheus would then occupy their default ports.
   local policy=/usr/sbin/policy-rc.d created_policy=

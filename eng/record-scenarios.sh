@@ -2,6 +2,7 @@
 # Records the scenarios of the scorecards from real etcd into tests/recordings. See docs/testing.md.
 #   ./eng/record-scenarios.sh [SCENARIO...]                record for the paging scorecard (all take about 30 minutes on two idle cores)
 #   ./eng/record-scenarios.sh --diagnosis [SCENARIO...]    record for the diagnosis scorecard
+#   ./eng/record-scenarios.sh --check [SCENARIO...]        record one run of check for each scenario
 #   ./eng/record-scenarios.sh --replay [SCENARIO...]       print what the current code says about a diagnosis recording
 # ETCD_TEST_RELEASE selects the etcd release. The disk faults require a C compiler and permission to attach strace.
 set -euo pipefail
@@ -14,7 +15,7 @@ dotnet build tests/EtcdProbeExporter.Recorder -c Release -v quiet
 recorder=tests/EtcdProbeExporter.Recorder/bin/Release/net10.0/EtcdProbeExporter.Recorder.dll
 [ "${1:-}" != --replay ] || exec dotnet "$recorder" "$@"
 
-eng/install-test-tools.sh
+eng/install-test-tools.sh 3.4 3.5-root
 if [ -z "${EXPORTER_PROGRAM:-}" ]; then
   # Dozens of exporters run at once, and the native binary starts without compiling.
   eng/publish.sh artifacts/program

@@ -10,7 +10,7 @@ set -euo pipefail
 [[ $# -ge 1 && $# -le 2 && $1 =~ ^[0-9]+$ && ${2:-0} =~ ^[0-9]+$ ]] || die "usage: ./eng/soak.sh MINUTES [SEED]"
 
 require_dotnet
-"$root/eng/install-test-tools.sh"
+"$root/eng/install-test-tools.sh" 3.4
 cd "$root"
 log_step "building"
 dotnet build tests/EtcdProbeExporter.Soak -c Release -v quiet

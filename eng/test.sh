@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Installs the test dependencies, builds, and runs the unit tests and the quick integration tests on etcd 3.5.
-# The last line of output is 'N passed, N failed[, N skipped]'. With CI=true, a skipped test fails the run.
+# Installs the test dependencies, builds, and runs the unit tests, the rule tests and the quick integration tests on etcd 3.5.
+# It lists the tests that it skips because a tool or a permission is missing. With CI=true, a skipped test fails the run.
+# The last line of output is 'N passed, N failed[, N skipped]'.
 #   ./eng/test.sh --all [RELEASE...]    run the analyzers, all randomized cases, all integration tests (against the native binary) and
 #                                       two minutes of fault injection, and repeat the release-dependent tests on each etcd RELEASE
 #   ./eng/test.sh --release RELEASE     run only the release-dependent integration tests, on that etcd release
@@ -100,11 +101,11 @@ case $mode in
   quick)
     # Publishing the native binary would take too long, so these tests use the regular build.
     start_cpu_bound_tests Run=quick
-    run_unit unit 'Bound!=cpu' || failed=1
+    run_unit unit 'Bound!=cpu&Run!=all' || failed=1
     without_recompilation run integration "$integration" 'Run=quick&Bound!=cpu' || failed=1
     finish_cpu_bound_tests
-    step "not run: analyzers, native binary, 90% of randomized cases, 80% of misbehaving-peer cases, alert rule tests, fault injection,"
-    log_step "and the integration tests that are not marked as quick; './eng/test.sh --all' runs everything"
+    step "not run: analyzers, native binary, 90% of randomized cases, 80% of misbehaving-peer cases, fault injection, tests of the test"
+    log_step "tooling, and the integration tests that are not marked as quick; './eng/test.sh --all' runs everything"
     ;;
   release) without_recompilation run_releases ;;
   all)
@@ -133,7 +134,7 @@ case $mode in
 esac
 read -r passed failure_count skipped <<<"${summary:-0 1 0}"
 
-# Prints one line for each failed, skipped or retried test in a TRX file.
+# Prints one line for each failed test in a TRX file, and one for each class whose tests were skipped.
 notable_tests() {
   awk '
     /<UnitTestResult / {
@@ -141,14 +142,16 @@ notable_tests() {
       name = $0; sub(/.* testName="/, "", name); sub(/".*/, "", name)
     }
     /<\/Results>/ { exit }
-    sub(/.*<StdOut>Retried because /, "") { sub(/<\/StdOut>.*/, ""); print "retried: " name ": " substr($0, 1, 600) }
     outcome && /<Message>/ { why = ""; inside = 1 }
     inside { line = $0; sub(/.*<Message>/, "", line); sub(/<\/Message>.*/, "", line); gsub(/^ +| +$/, "", line); why = why " " line }
     inside && /<\/Message>/ {
       # An assertion states what it expected after the actual value, which can be a whole page.
       if (length(why) > 600) why = substr(why, 1, 300) " [...] " substr(why, length(why) - 299)
-      print outcome ": " name ":" why; inside = 0; outcome = ""
+      if (outcome == "failed") print "failed: " name ":" why
+      else { sub(/\(.*/, "", name); parts = split(name, part, "."); skipped[part[parts - 1] ":" why]++ }
+      inside = 0; outcome = ""
     }
+    END { for (group in skipped) print "skipped " skipped[group] " in " group | "sort" }
   ' "$1" | sed 's/&#x[AD];/ /g; s/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
 }
 # If the run in a TRX file was aborted, prints the reason and the tests that were running. Otherwise prints nothing.

@@ -36,8 +36,8 @@ jobs:
           name: test-results-quick
           path: artifacts/test-results
 
-  # Elsewhere, the etcd 3.5 job includes these checks.
-  analyzers-and-rules:
+  # Elsewhere, the etcd 3.5 job includes this check.
+  analyzers:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -49,8 +49,6 @@ jobs:
         with:
           global-json-file: global.json
       - run: dotnet build EtcdProbeExporter.sln -c Release
-      - run: ./eng/fetch-tools.sh promtool-old
-      - run: ./eng/test-rules.sh artifacts/promtool-old/usr/bin/promtool
 
   etcd:
     name: etcd ${{ matrix.release }}

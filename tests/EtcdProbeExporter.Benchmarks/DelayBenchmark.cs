@@ -10,7 +10,7 @@ internal static class DelayBenchmark
 {
     public static async Task RunAsync()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
 
         // A member that stops gracefully waits up to seven seconds for open streams, so the exporter has to close its watch.
         var alone = await MeasureLeaderStopAsync(etcd);

@@ -6,7 +6,7 @@ internal static class HostLock
     /// <summary>Returns the lock, which is held until it is disposed, or null if a conflicting lock is held.</summary>
     public static IDisposable? TryAcquire(string name, bool isExclusive)
     {
-        var path = Path.Combine(Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), "etcd-probe-test-locks")).FullName, name);
+        var path = Path.Combine(Path.GetTempPath(), $"etcd-probe-test-lock-{Environment.UserName}-{name}");
         try
         {
             // On Linux, .NET maps FileShare.None to an exclusive flock and every other value to a shared one.

@@ -4,5 +4,3 @@ using EtcdProbeExporter.IntegrationTests.Support;
 [assembly: CollectionBehavior(MaxParallelThreads = 5)]
 [assembly: TestCollectionOrderer(
     "EtcdProbeExporter.IntegrationTests.Support." + nameof(SlowestFirstOrderer), "EtcdProbeExporter.IntegrationTests")]
-[assembly: TestFramework(
-    "EtcdProbeExporter.IntegrationTests.Support." + nameof(RetryingTestFramework), "EtcdProbeExporter.IntegrationTests")]

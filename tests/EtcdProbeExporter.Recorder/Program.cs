@@ -1,8 +1,13 @@
 using EtcdProbeExporter.Recorder;
 using EtcdProbeExporter.Recorder.Diagnoses;
 
-var (mode, names) = args is ["--diagnosis" or "--replay", ..] ? (args[0], args[1..]) : ("", args);
-List<string> known = [.. mode == "" ? Scenarios.All.Select(s => s.Name) : DiagnosisRecorder.Scenarios.Select(s => s.Name)];
+var (mode, names) = args is ["--diagnosis" or "--replay" or "--check", ..] ? (args[0], args[1..]) : ("", args);
+var known = (mode switch
+{
+    "" => Scenarios.All.Select(s => s.Name),
+    "--check" => CheckScenarios.All.Keys,
+    _ => DiagnosisRecorder.Scenarios.Select(s => s.Name),
+}).ToList();
 if (names.Except(known).ToList() is [_, ..] unknown)
 {
     await Console.Error.WriteLineAsync($"unknown scenario {string.Join(", ", unknown)}; choose from: {string.Join(' ', known)}");
@@ -13,6 +18,17 @@ var selected = names.Length == 0 ? known : [.. names];
 if (mode == "--replay")
 {
     selected.ForEach(name => Console.WriteLine($"=== {name}\n{Transcript.Replay(InputRecording.Load(name))}"));
+    return 0;
+}
+
+if (mode == "--check")
+{
+    foreach (var name in selected)
+    {
+        await CheckScenarios.All[name](name);
+        Console.WriteLine($"recorded {name}");
+    }
+
     return 0;
 }
 

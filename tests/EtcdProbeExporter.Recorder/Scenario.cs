@@ -22,7 +22,7 @@ internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun
     public IReadOnlyList<string> ExporterArguments { get; init; } = [];
 
     /// <summary>
-    /// Whether the scenario runs on <see cref="ScenarioRun.Partitionable"/>, with a user that may not call Status. Requires root.
+    /// Whether the scenario runs in network namespaces, with a user that may not call Status. Requires root.
     /// </summary>
     public bool IsStatusDenied { get; init; }
 }

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Faults;
-using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.Recorder;
 
@@ -28,12 +27,10 @@ internal sealed class ScenarioRun : IAsyncDisposable
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-recorder-");
     private IReadOnlyList<(string Name, string Endpoint)> _members = [];
 
-    public EtcdCluster Etcd { get => field ?? throw new InvalidOperationException("the scenario uses Partitionable"); private set; }
+    public EtcdCluster Etcd { get; private set; } = null!;
 
-    public NamespacedCluster Partitionable { get => field ?? throw new InvalidOperationException("the scenario uses Etcd"); private set; }
-
-    /// <summary>The index of a follower of <see cref="Partitionable"/>, which can no longer be queried without a user.</summary>
-    public int Follower { get; private set; }
+    /// <summary>A follower at the start, for clusters that can no longer be queried without a user.</summary>
+    public EtcdMember Follower { get; private set; } = null!;
 
     /// <summary>The network paths of the exporter named <c>relayed</c>, one per member.</summary>
     public IReadOnlyList<TcpRelay> Relays { get; private set; } = [];
@@ -101,25 +98,14 @@ internal sealed class ScenarioRun : IAsyncDisposable
 
     private async Task StartEtcdAsync(Scenario scenario)
     {
-        if (!scenario.IsStatusDenied)
+        Etcd = Own(await EtcdCluster.StartAsync(
+            scenario.Members, scenario.EtcdArguments, release: scenario.IsStatusDenied ? EtcdRelease.RootOnlyStatus : null,
+            usesNamespaces: scenario.IsStatusDenied, testsElections: true));
+        Follower = await Etcd.GetFollowerAsync();
+        _members = [.. Etcd.Members.Select(member => (member.Name, member.Endpoint))];
+        foreach (var command in scenario.HasAuthentication || scenario.IsStatusDenied ? ProbeUser.SetupCommands : [])
         {
-            Etcd = Own(await EtcdCluster.StartAsync(scenario.Members, scenario.EtcdArguments));
-            _members = [.. Etcd.Members.Select(member => (member.Name, member.Endpoint))];
-            foreach (var command in scenario.HasAuthentication ? ProbeUser.SetupCommands : [])
-            {
-                await Etcd.EtcdctlAsync(command);
-            }
-
-            return;
-        }
-
-        Partitionable = Own(await NamespacedCluster.StartAsync(scenario.Members, EtcdRelease.RootOnlyStatus));
-        var leader = await Partitionable.WaitForLeaderAsync();
-        Follower = (leader + 1) % scenario.Members;
-        _members = [.. Partitionable.Endpoints.Select((endpoint, i) => ($"m{i}", endpoint))];
-        foreach (var command in ProbeUser.SetupCommands)
-        {
-            await RunningProcess.RunAsync(Partitionable.Release.Etcdctl, ["--endpoints", Partitionable.Endpoints[leader], .. command]);
+            await Etcd.EtcdctlAsync(command);
         }
     }
 

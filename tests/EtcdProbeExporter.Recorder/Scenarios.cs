@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Load;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.Recorder;
@@ -65,6 +66,7 @@ internal static class Scenarios
         new("rolling-restart-of-three", Minutes(7), RestartEachAsLeaderAsync),
         new("rolling-restart-of-five", Minutes(8), RestartEachAsLeaderAsync) { Members = 5 },
         new("one-member-down", Minutes(6), async run => await (await run.Etcd.WaitForLeaderAsync()).KillAsync()),
+        new("one-member-frozen", Minutes(4), run => run.Follower.FreezeAsync()),
         new("defragmentation", Minutes(6), async run => await DefragmentAsync(run, await run.Etcd.GetFollowerAsync(), Seconds(30))),
         new("rolling-defragmentation", Minutes(6), DefragmentEachMemberAsync),
         new("exporter-restart", Minutes(4), run => run.RestartFirstExporterAsync(downtime: Seconds(20))),
@@ -79,7 +81,7 @@ internal static class Scenarios
             HasRelayedExporter = true,
             ExporterArguments = ["--probe.interval", "60s"],
         },
-        new("follower-partitioned-without-status", Minutes(7), run => run.Partitionable.PartitionAsync(run.Follower))
+        new("follower-partitioned-without-status", Minutes(7), run => NamespaceNetwork.PartitionAsync(run.Follower.Namespace!))
         {
             Members = 5,
             IsStatusDenied = true,

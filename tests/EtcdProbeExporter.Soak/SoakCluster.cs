@@ -1,47 +1,45 @@
-using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.FaultInjection.Client;
+using EtcdProbeExporter.FaultInjection.Clusters;
+using EtcdProbeExporter.FaultInjection.Faults;
+using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.Harness.Faults;
 
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>A cluster that the exporter monitors. It has either real members or endpoints that never respond.</summary>
-internal sealed class SoakCluster(string name, EtcdCluster? etcd, string settings)
+/// <param name="Endpoints">All probed endpoints. With discovery, the configuration lists only the first.</param>
+internal sealed record SoakCluster(string Name, IReadOnlyList<string> Endpoints)
 {
-    public string Name => name;
-
     /// <summary>The etcd cluster, or null if the endpoints never respond.</summary>
-    public EtcdCluster? Etcd => etcd;
+    public TrialCluster? Etcd { get; init; }
 
-    /// <summary>The endpoints listed in the configuration.</summary>
-    public required IReadOnlyList<string> Endpoints { get; init; }
-
-    /// <summary>All probed endpoints, including discovered ones.</summary>
-    public IReadOnlyList<string> ProbedEndpoints { get; init; } = [];
-
-    /// <summary>The arguments that etcdctl needs to authenticate.</summary>
-    public IReadOnlyList<string> EtcdctlCredentials { get; init; } = [];
+    /// <summary>The client through which the faults find the leader, or null if the endpoints never respond.</summary>
+    public IndependentClient? Client { get; init; }
 
     /// <summary>The relay in front of the last member, or null if there is none.</summary>
     public TcpRelay? Relay { get; init; }
 
-    public ConfigurationFile? PasswordFile { get; init; }
-
-    public ClientTlsFiles? TlsFiles { get; init; }
-
-    /// <summary>
-    /// Whether the cluster has multiple members and its leader can be queried. With TLS, the JSON gateway also requires a certificate.
-    /// </summary>
-    public bool CanQueryLeader => etcd is { Members.Count: > 1 } && TlsFiles is null;
+    public bool UsesDiscovery { get; init; }
 
     /// <summary>The entry for this cluster in the configuration file.</summary>
     public string Yaml => $$"""
-          - name: {{name}}
-            endpoints: [{{string.Join(", ", Endpoints)}}]
+          - name: {{Name}}
+            endpoints: [{{string.Join(", ", UsesDiscovery ? Endpoints.Take(1) : Endpoints)}}]
+            discover: {{(UsesDiscovery ? "true" : "false")}}
             probe: { interval: 1s, timeout: 2s }
-            {{settings}}
+            {{Etcd?.Credentials.ExporterYaml}}
 
         """;
 
-    public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, string? endpoint = null) =>
-        etcd!.EtcdctlAsync([.. EtcdctlCredentials, .. arguments], endpoint ?? string.Join(',', etcd.Members.Select(m => m.Endpoint)));
+    /// <summary>Creates the context for one trial, in which no member has a fault yet.</summary>
+    public FaultContext CreateFaultContext(TrialClock clock, TimeSpan deadline)
+    {
+        var context = new FaultContext(Etcd!, Client!, new FaultLog(clock), clock, deadline);
+        foreach (var fault in SoakFaults.Relayed.Where(_ => Relay is not null))
+        {
+            context.Relays[fault] = (Etcd!.Members[^1], Relay!);
+        }
+
+        return context;
+    }
 }

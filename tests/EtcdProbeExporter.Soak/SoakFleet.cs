@@ -1,6 +1,6 @@
-using System.Globalization;
-using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.FaultInjection.Client;
+using EtcdProbeExporter.FaultInjection.Clusters;
+using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.Harness.Faults;
 
 namespace EtcdProbeExporter.Soak;
@@ -9,6 +9,8 @@ namespace EtcdProbeExporter.Soak;
 internal sealed class SoakFleet : IAsyncDisposable
 {
     private readonly List<IAsyncDisposable> _resources = [];
+
+    public TrialClock Clock { get; } = new();
 
     public List<SoakCluster> Clusters { get; } = [];
 
@@ -20,10 +22,10 @@ internal sealed class SoakFleet : IAsyncDisposable
         var fleet = new SoakFleet();
         try
         {
-            await fleet.AddBehindRelayAsync();
-            await fleet.AddDiscoveredAsync();
-            await fleet.AddTlsAsync();
-            await fleet.AddAuthAsync();
+            await fleet.AddAsync("relayed", ["3.5", "3.5", "3.5"], SecurityMode.Plain, hasRelay: true);
+            await fleet.AddAsync("discovered", ["3.4", "3.4", "3.4"], SecurityMode.Plain, usesDiscovery: true);
+            await fleet.AddAsync("tls", ["3.5"], SecurityMode.Tls);
+            await fleet.AddAsync("auth", ["3.5", "3.5", "3.5"], SecurityMode.Auth);
             fleet.AddDead();
             return fleet;
         }
@@ -44,72 +46,23 @@ internal sealed class SoakFleet : IAsyncDisposable
         {
             await resource.DisposeAsync();
         }
-
-        Clusters.ForEach(c => c.TlsFiles?.Dispose());
     }
 
-    private async Task AddBehindRelayAsync()
+    private async Task AddAsync(string name, string[] releases, SecurityMode security, bool hasRelay = false, bool usesDiscovery = false)
     {
-        var etcd = Add(await EtcdCluster.StartAsync(release: "3.5"));
-        var relay = Add(new TcpRelay(RelayMode.Forward, int.Parse(etcd.Members[2].Endpoint.Split(':')[1], CultureInfo.InvariantCulture)));
-        List<string> endpoints = [etcd.Members[0].Endpoint, etcd.Members[1].Endpoint, relay.Endpoint];
-        Clusters.Add(new SoakCluster("relayed", etcd, "") { Endpoints = endpoints, ProbedEndpoints = endpoints, Relay = relay });
-    }
-
-    private async Task AddDiscoveredAsync()
-    {
-        var etcd = Add(await EtcdCluster.StartAsync(release: "3.4"));
-        Clusters.Add(new SoakCluster("discovered", etcd, "discover: true")
-        {
-            Endpoints = [etcd.Members[0].Endpoint],
-            ProbedEndpoints = [.. etcd.Members.Select(m => m.Endpoint)],
-        });
-    }
-
-    private async Task AddTlsAsync()
-    {
-        var files = new ClientTlsFiles();
-        var etcd = Add(await EtcdCluster.StartAsync(1, files.ServerArguments, "https", "3.5"));
-        var settings = $$"""tls: { ca_file: {{files.CaFile}}, cert_file: {{files.CertFile}}, key_file: {{files.KeyFile}} }""";
-        Clusters.Add(new SoakCluster("tls", etcd, settings)
-        {
-            Endpoints = [etcd.Members[0].Endpoint],
-            ProbedEndpoints = [etcd.Members[0].Endpoint],
-            EtcdctlCredentials = files.EtcdctlArguments,
-            TlsFiles = files,
-        });
-    }
-
-    private async Task AddAuthAsync()
-    {
-        var etcd = Add(await EtcdCluster.StartAsync(release: "3.5"));
-        foreach (var command in new string[][]
-        {
-            ["user", "add", "root:root"], ["role", "add", "root"], ["user", "grant-role", "root", "root"],
-            ["role", "add", "probe"], ["role", "grant-permission", "probe", "--prefix=true", "readwrite", "/etcd-probe/"],
-            ["user", "add", "prober:secret"], ["user", "grant-role", "prober", "probe"], ["auth", "enable"],
-        })
-        {
-            await etcd.EtcdctlAsync(command);
-        }
-
-        var password = Add(new ConfigurationFile("secret\n"));
-        List<string> endpoints = [.. etcd.Members.Select(m => m.Endpoint)];
-        Clusters.Add(new SoakCluster("auth", etcd, $$"""auth: { username: prober, password_file: {{password.Path}} }""")
-        {
-            Endpoints = endpoints,
-            ProbedEndpoints = endpoints,
-            EtcdctlCredentials = ["--user", "root:root"],
-            PasswordFile = password,
-        });
+        var etcd = Add(await TrialCluster.StartAsync(new ClusterPlan(releases, security, UsesNamespaces: false, Arguments: [])));
+        var relay = hasRelay ? Add(new TcpRelay(RelayMode.Forward, etcd.Members[^1].ClientPort)) : null;
+        var client = Add(new IndependentClient(etcd.Credentials, Clock, timeout: TimeSpan.FromSeconds(3)));
+        etcd.Members.ToList().ForEach(member => client.Add(member.Endpoint, member.Endpoint));
+        var endpoints = etcd.Members.Select(member => member == etcd.Members[^1] ? relay?.Endpoint ?? member.Endpoint : member.Endpoint);
+        Clusters.Add(new SoakCluster(name, [.. endpoints]) { Etcd = etcd, Client = client, Relay = relay, UsesDiscovery = usesDiscovery });
     }
 
     private void AddDead()
     {
         List<TcpRelay> relays =
             [Add(new TcpRelay(RelayMode.Refuse)), Add(new TcpRelay(RelayMode.Close)), Add(new TcpRelay(RelayMode.Silent))];
-        List<string> endpoints = [.. relays.Select(r => r.Endpoint)];
-        Clusters.Add(new SoakCluster("dead", null, "") { Endpoints = endpoints, ProbedEndpoints = endpoints });
+        Clusters.Add(new SoakCluster("dead", [.. relays.Select(r => r.Endpoint)]));
     }
 
     private T Add<T>(T resource)

@@ -74,7 +74,7 @@ internal sealed class SoakRecorder : IAsyncDisposable
     }
 
     private static bool IsHealthy(ExpositionText scrape, SoakCluster cluster) =>
-        GetStates(scrape, cluster).ToHashSet().SetEquals(cluster.ProbedEndpoints.Select(e => e + " healthy"))
+        GetStates(scrape, cluster).ToHashSet().SetEquals(cluster.Endpoints.Select(e => e + " healthy"))
         && scrape.Value("etcd_probe_cluster_writable", ("etcd_cluster", cluster.Name)) == 1;
 
     private static IEnumerable<string> GetStates(ExpositionText scrape, SoakCluster cluster) => scrape.Samples("etcd_probe_endpoint_state")

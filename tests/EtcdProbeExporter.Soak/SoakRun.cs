@@ -50,7 +50,7 @@ internal static class SoakRun
         using var runLifetime = CancellationTokenSource.CreateLinkedTokenSource(interrupted);
         runLifetime.CancelAfter(duration);
         var seeds = new Random(seed);
-        var trials = fleet.LiveClusters.Select(c => new TrialRunner(c, seeds.Next(), recorder, progress)).ToList();
+        var trials = fleet.LiveClusters.Select(c => new TrialRunner(c, fleet.Clock, seeds.Next(), recorder, progress)).ToList();
         var reloads = new ReloadRunner(fleet.Clusters, configuration, exporter, seeds.Next(), progress);
         using var firstClient = new RequestGenerator(exporter.Port, seeds.Next(), progress);
         using var secondClient = new RequestGenerator(exporter.Port, seeds.Next(), progress);

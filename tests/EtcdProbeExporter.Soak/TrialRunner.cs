@@ -1,20 +1,22 @@
 using System.Diagnostics;
 using System.Globalization;
+using EtcdProbeExporter.FaultInjection.Faults;
+using EtcdProbeExporter.FaultInjection.GroundTruth;
+using EtcdProbeExporter.FaultInjection.Trials;
 using EtcdProbeExporter.Harness;
-using EtcdProbeExporter.Harness.Etcd;
 
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>
 /// Repeatedly injects faults, chosen by a seed, into one cluster and checks that the exporter reports it as healthy after each repair.
 /// </summary>
-internal sealed class TrialRunner(SoakCluster cluster, int seed, SoakRecorder recorder, ProgressLog progress)
+internal sealed class TrialRunner(SoakCluster cluster, TrialClock clock, int seed, SoakRecorder recorder, ProgressLog progress)
 {
     private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(60);
 
     private readonly Random _random = new(seed);
 
-    private readonly IReadOnlyList<Fault> _faults = FaultCatalog.GetApplicable(cluster);
+    private readonly IReadOnlyList<Fault> _faults = SoakFaults.GetApplicable(cluster.Etcd!.Plan, hasRelay: cluster.Relay is not null);
 
     public int Count { get; private set; }
 
@@ -33,18 +35,18 @@ internal sealed class TrialRunner(SoakCluster cluster, int seed, SoakRecorder re
         Count++;
         // Draw all random values up front so that a seed produces the same trial regardless of timing.
         var first = ChooseFault(_faults);
-        var second = _random.Next(4) == 0 && cluster.Etcd!.Members.Count > 1 ? ChooseFault([.. _faults.Where(f => f.IsCombinable)]) : null;
-        var (preferred, index) = (_random.Next(3), _random.Next(cluster.Etcd!.Members.Count));
+        var second = _random.Next(4) == 0 && cluster.Etcd!.Members.Count > 1
+            ? ChooseFault([.. _faults.Where(f => SoakFaults.Combinable.Contains(f.Name))])
+            : null;
         var faultDuration = TimeSpan.FromSeconds(3 + (17 * _random.NextDouble()));
-        var faultRandom = new Random(_random.Next());
+        await using var context = cluster.CreateFaultContext(clock, RecoveryTimeout);
+        (context.Target, context.Random) = (_random.Next(3) == 0 ? TargetRole.Leader : TargetRole.Any, new Random(_random.Next()));
 
-        var (member, role) = await ChooseMemberAsync(preferred, index);
-        var repairs = new List<Repair>();
-        var description = await InjectAsync(first, new FaultTarget(cluster, member, faultRandom), repairs);
+        var repairs = new List<RepairAction>();
+        var description = await InjectAsync(first, context, repairs);
         if (second is not null && await CancelableDelay.WaitAsync(TimeSpan.FromSeconds(1), cancellationToken))
         {
-            var other = cluster.Etcd.Members.First(m => m != member);
-            description += " + " + await InjectAsync(second, new FaultTarget(cluster, other, faultRandom), repairs) + " " + other.Name;
+            description += " + " + await InjectAsync(second, context, repairs);
         }
 
         var injectedAt = Stopwatch.GetTimestamp();
@@ -60,24 +62,26 @@ internal sealed class TrialRunner(SoakCluster cluster, int seed, SoakRecorder re
         var elapsed = Stopwatch.GetElapsedTime(repairedAt);
         progress.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{cluster.Name,-10} {member.Name}{role}: {description}, {actualDuration.TotalSeconds:0.0} s; healthy after "
+            $"{cluster.Name,-10} {description}, {actualDuration.TotalSeconds:0.0} s; healthy after "
                 + $"{elapsed.TotalSeconds:0.0} s"));
         if (!healthy)
         {
             progress.ReportProblem(
-                $"{cluster.Name}: not healthy {RecoveryTimeout.TotalSeconds} s after the repair of '{description}' on {member.Name}: "
+                $"{cluster.Name}: not healthy {RecoveryTimeout.TotalSeconds} s after the repair of '{description}': "
                 + recorder.Describe(cluster));
         }
     }
 
-    private async Task<string> InjectAsync(Fault fault, FaultTarget target, List<Repair> repairs)
+    private async Task<string> InjectAsync(Fault fault, FaultContext context, List<RepairAction> repairs)
     {
         try
         {
-            repairs.Add(await fault.InjectAsync(target));
-            return fault.Name;
+            context.FaultName = fault.Name;
+            repairs.Add(await fault.InjectAsync(context));
+            return context.FaultLog.Entries.LastOrDefault(entry => entry.Message.StartsWith(fault.Name, StringComparison.Ordinal)).Message
+                ?? fault.Name; // The entry also names the member.
         }
-        catch (Exception e) when (e is InvalidOperationException or TimeoutException or HttpRequestException or OperationCanceledException)
+        catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
         {
             NotAppliedCount++; // For example, etcd rejects some commands during an election.
             var reason = e.Message.Split('\n')[0];
@@ -85,7 +89,7 @@ internal sealed class TrialRunner(SoakCluster cluster, int seed, SoakRecorder re
         }
     }
 
-    private async Task RepairAsync(Repair repair, string description)
+    private async Task RepairAsync(RepairAction repair, string description)
     {
         try
         {
@@ -108,26 +112,6 @@ internal sealed class TrialRunner(SoakCluster cluster, int seed, SoakRecorder re
         catch (TimeoutException)
         {
             progress.ReportProblem($"{cluster.Name}: '{description}' could not be repaired (a problem in the soak test or in etcd)");
-        }
-    }
-
-    private async Task<(EtcdMember Member, string Role)> ChooseMemberAsync(int preferred, int index)
-    {
-        if (!cluster.CanQueryLeader)
-        {
-            return (cluster.Etcd!.Members[index], "");
-        }
-
-        try
-        {
-            var leader = await cluster.Etcd!.WaitForLeaderAsync();
-            var member = preferred == 0 ? leader : cluster.Etcd.Members[index];
-            return (member, member == leader ? " (leader)" : "");
-        }
-        catch (TimeoutException e)
-        {
-            progress.ReportProblem($"{cluster.Name}: {e.Message}");
-            return (cluster.Etcd!.Members[index], "");
         }
     }
 

@@ -45,6 +45,20 @@ public sealed partial class ArchitectureTests
         string.Join(", ", missingFiles.Concat(missingTypes).Distinct()).Should().BeEmpty();
     }
 
+    /// <summary>A null-conditional operator skips the rest of its chain, including an assertion. Parentheses end the chain.</summary>
+    [Fact]
+    public void No_assertion_is_skipped_by_a_null()
+    {
+        HasConditionalAssertion("Find(F(a))?.Name\n    .Should().Be(b);").Should().BeTrue();
+
+        ReadSourceFiles("tests").Where(file => HasConditionalAssertion(StringLiteral().Replace(file.Text, ""))).Select(file => file.Path)
+            .Should().BeEmpty();
+
+        // Each pass replaces the innermost parentheses and their content with a letter.
+        static bool HasConditionalAssertion(string code) => ConditionalAssertion().IsMatch(code)
+            || (InnermostParentheses().Replace(code, "_") is var outer && outer != code && HasConditionalAssertion(outer));
+    }
+
     private static SourceFile[] ReadSourceFiles(string directory) =>
     [
         .. from fullPath in Directory.GetFiles(Path.Combine(Repository.Root, directory), "*.cs", SearchOption.AllDirectories)
@@ -64,6 +78,15 @@ public sealed partial class ArchitectureTests
 
     [GeneratedRegex(@"\b[A-Z]\w*")]
     private static partial Regex Word();
+
+    [GeneratedRegex(@"\?[.\[]([\w.!?\[\]<>^]|\s+\.)*Should")]
+    private static partial Regex ConditionalAssertion();
+
+    [GeneratedRegex(@"\([^()]*\)")]
+    private static partial Regex InnermostParentheses();
+
+    [GeneratedRegex("""\x22(\\.|[^\x22\\\n])*\x22""")]
+    private static partial Regex StringLiteral();
 
     private sealed record SourceFile(string Path, string Text);
 }

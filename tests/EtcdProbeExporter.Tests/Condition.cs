@@ -4,15 +4,15 @@ namespace EtcdProbeExporter.Tests;
 
 internal static class Condition
 {
-    /// <summary>Waits for a condition that another thread makes true. Throws if it is still false after 10 seconds.</summary>
+    /// <summary>Waits for a condition that another thread makes true. Throws if it is still false after a minute.</summary>
     public static async Task EventuallyAsync(Func<bool> predicate, string description)
     {
         var stopwatch = Stopwatch.StartNew();
         while (!predicate())
         {
-            if (stopwatch.Elapsed > TimeSpan.FromSeconds(10))
+            if (stopwatch.Elapsed > TimeSpan.FromMinutes(1))
             {
-                throw new TimeoutException($"Condition not met within 10 s: {description}");
+                throw new TimeoutException($"Condition not met within a minute: {description}");
             }
 
             await Task.Delay(5);

@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Harness.Network;
+
 namespace EtcdProbeExporter.FaultInjection.Clusters;
 
 /// <summary>Peer certificates from a CA that no client trusts. They expire within a day unless they are renewed.</summary>
@@ -11,9 +13,9 @@ internal sealed class PeerCertificates : IDisposable
 
     public IReadOnlyList<string> CreateArguments(string name, MemberNode node)
     {
-        var pair = _authority.Sign(name, node.PeerHost, DateTimeOffset.UtcNow.AddHours(20));
+        var pair = _authority.Sign(name, node.Host, DateTimeOffset.UtcNow.AddHours(20));
         pair.Certificate.Dispose();
-        _pairs.Add((node.PeerHost, pair.CertFile, pair.KeyFile));
+        _pairs.Add((node.Host, pair.CertFile, pair.KeyFile));
         return
         [
             "--peer-cert-file", pair.CertFile, "--peer-key-file", pair.KeyFile, "--peer-trusted-ca-file", _authority.CaFile,

@@ -1,5 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Harness.Network;
 
 namespace EtcdProbeExporter.FaultInjection.Clusters;
 
@@ -45,14 +46,17 @@ internal sealed class TrialCredentials : IDisposable
 
     public string Scheme => Security == SecurityMode.Tls ? "https" : "http";
 
-    /// <summary>The password of the exporter's user.</summary>
-    public string Password { get; private set; } = "first";
+    /// <summary>The password of the exporter's user, which starts as that of <see cref="Harness.Etcd.ProbeUser"/>.</summary>
+    public string Password { get; private set; } = "secret";
 
     /// <summary>Whether the cluster currently requires authentication.</summary>
     public bool IsAuthEnabled { get; set; }
 
     /// <summary>The arguments that etcdctl needs to authenticate.</summary>
     public IReadOnlyList<string> EtcdctlArguments => IsAuthEnabled ? ["--user", "root:" + RootPassword] : _etcdctlTlsArguments;
+
+    /// <summary>The credential files that only the exporter reads.</summary>
+    public IReadOnlyList<string> ExporterFiles => Security == SecurityMode.Tls ? [_certFile, _keyFile] : [_passwordFile];
 
     /// <summary>The tls or auth section of the exporter's configuration.</summary>
     public string ExporterYaml => Security switch
@@ -121,13 +125,6 @@ internal sealed class TrialCredentials : IDisposable
     }
 
     private static bool IsSameNode(MemberNode one, MemberNode other) => (one.Host, one.ClientPort) == (other.Host, other.ClientPort);
-
-    public IReadOnlyList<string[]> AuthCommands =>
-    [
-        ["user", "add", "root:" + RootPassword], ["role", "add", "root"], ["user", "grant-role", "root", "root"],
-        ["role", "add", "probe"], ["role", "grant-permission", "probe", "--prefix=true", "readwrite", "/etcd-probe/"],
-        ["user", "add", $"{User}:{Password}"], ["user", "grant-role", User, "probe"], ["auth", "enable"],
-    ];
 
     /// <summary>Changes the exporter's password in etcd. Returns an action that writes the new password to the exporter's file.</summary>
     public async Task<Action> RotatePasswordAsync(TrialCluster cluster)

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.Faults;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Load;
 
@@ -31,7 +32,7 @@ internal sealed record DegradationKind(string Name, Func<DegradationContext, Tas
     public bool SaturatesCpu { get; init; }
 
     /// <summary>The reason that the fault cannot be injected on this machine, or null if it can.</summary>
-    public string? SkipReason => FaultCatalog.GetSkipReason(RequiredTools, [], needsRoot: UsesNamespaces);
+    public string? SkipReason => Requirements.GetSkipReason(UsesNamespaces ? [.. RequiredTools, Requirements.Root] : RequiredTools);
 }
 
 /// <summary>Gives a degradation access to the trial's cluster.</summary>

@@ -1,7 +1,7 @@
-using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.Faults;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Load;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
 using Etcdserverpb;
 using Google.Protobuf;
@@ -88,7 +88,7 @@ internal static class DegradationKinds
         var (name, percent) = (context.Victims[0].Namespace!, context.ChooseSeverity(15, 35));
         return new(Invariant($"{percent}% loss in each direction"), Expect("slow_peer_link", context.Victims), async () =>
         {
-            await context.Cluster.Network.DropAsync(name, "peer0", ["in", "out"], Invariant($"numgen random mod 100 < {percent}"));
+            await NamespaceNetwork.DropAsync(name, "peer0", ["in", "out"], Invariant($"numgen random mod 100 < {percent}"));
             return () => NamespaceNetwork.RestoreAsync(name);
         });
     }

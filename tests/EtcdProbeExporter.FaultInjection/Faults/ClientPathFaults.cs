@@ -1,6 +1,7 @@
 using System.Net;
 using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Load;
@@ -55,7 +56,7 @@ internal static class ClientPathFaults
         {
             PrepareAsync = PrepareDnsChangeAsync,
             SecurityModes = [SecurityMode.Plain],
-            RequiredTools = ["unshare"],
+            RequiredTools = [Requirements.Root],
             Alerts = UnreachableAlerts,
         },
     ];

@@ -301,12 +301,12 @@ internal static class DataFaults
     public static async Task CompactNowAsync(FaultContext context)
     {
         var member = context.Cluster.Members.FirstOrDefault(context.IsHealthy);
-        var json = await context.Cluster.EtcdctlAsync(["get", "/none", "-w", "json"], member);
+        var json = await context.Cluster.EtcdctlAsync(["get", "/none", "-w", "json"], member?.Endpoint);
         using var response = System.Text.Json.JsonDocument.Parse(json);
         var revision = response.RootElement.GetProperty("header").GetProperty("revision").GetInt64();
         try
         {
-            await context.Cluster.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)], member);
+            await context.Cluster.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)], member?.Endpoint);
         }
         catch (InvalidOperationException e) when (e.Message.Contains("has been compacted", StringComparison.Ordinal))
         {

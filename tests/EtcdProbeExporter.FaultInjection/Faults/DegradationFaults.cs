@@ -109,7 +109,7 @@ internal static class DegradationFaults
         member.OpenFileLimit = 1024;
         await member.KillAsync();
         member.Start();
-        await cluster.RetryEtcdctlAsync(["endpoint", "health"]);
+        await cluster.WaitForEtcdctlAsync(["endpoint", "health"]);
     }
 
     // The member accepts 874 clients, so the exporter and check can still connect.

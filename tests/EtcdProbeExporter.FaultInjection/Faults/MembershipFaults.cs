@@ -4,7 +4,6 @@ using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.FaultInjection.Faults;
 
@@ -72,7 +71,7 @@ internal static class MembershipFaults
         var (name, node) = (cluster.NextMemberName(), await cluster.CreateNodeAsync());
         var peer = node.PeerUrl;
         using var added = JsonDocument.Parse(
-            await cluster.RetryEtcdctlAsync(["member", "add", name, "--learner", "--peer-urls", peer, "-w", "json"]));
+            await cluster.WaitForEtcdctlAsync(["member", "add", name, "--learner", "--peer-urls", peer, "-w", "json"]));
         var id = ToHex(added.RootElement.GetProperty("member").GetProperty("ID").GetUInt64());
         var member = cluster.AddMember(name, node, cluster.Members[0].Release);
         member.Start();
@@ -136,7 +135,7 @@ internal static class MembershipFaults
     public static async Task RejoinAsync(FaultContext context, EtcdMember member)
     {
         var cluster = context.Cluster;
-        await cluster.RetryEtcdctlAsync(["member", "add", member.Name, "--peer-urls", cluster.GetNode(member).PeerUrl]);
+        await cluster.WaitForEtcdctlAsync(["member", "add", member.Name, "--peer-urls", cluster.GetNode(member).PeerUrl]);
         context.FaultLog.SetVoterCount(cluster.Members.Count + 1);
         var replacement = cluster.AddMember(member.Name, cluster.GetNode(member), member.Release);
         if (context.RelayedEndpoints.Remove(member, out var address))
@@ -149,19 +148,14 @@ internal static class MembershipFaults
 
     private static async Task RemoveFromMemberListAsync(FaultContext context, EtcdMember member)
     {
-        using var list =
-            JsonDocument.Parse(await context.Cluster.EtcdctlAsync(["member", "list", "-w", "json"], context.GetOtherMember(member)));
-        var id = list.RootElement.GetProperty("members").EnumerateArray().First(m => m.GetProperty("name").GetString() == member.Name)
-            .GetProperty("ID").GetUInt64();
-        await context.Cluster.RetryEtcdctlAsync(["member", "remove", ToHex(id)], context.GetOtherMember(member));
+        await context.Cluster.RemoveFromMemberListAsync(member, through: context.GetOtherMember(member));
         context.FaultLog.SetVoterCount(context.Cluster.Members.Count - 1);
     }
 
     private static async Task<RepairAction> RestoreSnapshotAsync(FaultContext context)
     {
         var cluster = context.Cluster;
-        var snapshot = Path.Combine(cluster.DataDirectory, "snapshot.db");
-        await cluster.EtcdctlAsync(["snapshot", "save", snapshot], cluster.Members[0]);
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(cluster);
         await Task.Delay(TimeSpan.FromSeconds(3)); // Let more writes happen after the snapshot.
         var bump = cluster.Members.All(m => m.Release.Name != "3.4") && context.Random.Next(2) == 0;
         context.FaultLog.Write(bump ? "restoring with a revision bump" : "restoring without a revision bump");
@@ -171,21 +165,7 @@ internal static class MembershipFaults
             () => Task.WhenAll(cluster.Members.Select(m => m.KillAsync())),
             async () =>
             {
-                foreach (var member in cluster.Members)
-                {
-                    Directory.Delete(cluster.GetDataDirectory(member), recursive: true);
-                    await RunningProcess.RunAsync(
-                        member.Release.RestoreTool,
-                        [
-                            "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", cluster.GetDataDirectory(member),
-                            "--initial-cluster", cluster.InitialCluster,
-                            "--initial-cluster-token", Path.GetFileName(
-                                cluster.DataDirectory), "--initial-advertise-peer-urls", cluster.GetPeerUrl(member),
-                            .. bump ? (string[])["--bump-revision", "1000000000", "--mark-compacted"] : [],
-                        ],
-                        new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
-                }
-
+                await ClusterRestore.RestoreDataAsync(cluster, snapshot, bump ? 1_000_000_000 : 0);
                 foreach (var member in cluster.Members)
                 {
                     member.Start();

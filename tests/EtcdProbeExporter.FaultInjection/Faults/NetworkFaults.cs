@@ -2,7 +2,7 @@ using System.Globalization;
 using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.Harness;
-using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Network;
 
 namespace EtcdProbeExporter.FaultInjection.Faults;
 
@@ -78,7 +78,7 @@ internal static class NetworkFaults
             context.CreateEffect(member, StateSets.Partitioned) with { Quorum = QuorumStatus.Excluded },
             async () =>
             {
-                await context.Cluster.Network.DropAsync(member.Namespace!, "peer0", BothDirections);
+                await NamespaceNetwork.PartitionAsync(member.Namespace!);
                 // The member reports no leader after one or two election timeouts. The exporter cannot detect it earlier.
                 await Condition.EventuallyAsync(
                     () =>
@@ -102,7 +102,7 @@ internal static class NetworkFaults
                 Quorum = QuorumStatus.Unknown,
                 DropsPeerMessages = true,
             },
-            () => context.Cluster.Network.DropAsync(member.Namespace!, "peer0", directions, match),
+            () => NamespaceNetwork.DropAsync(member.Namespace!, "peer0", directions, match),
             () => NamespaceNetwork.RestoreAsync(member.Namespace!),
             FaultLocation.PeerNetwork);
     }
@@ -142,7 +142,7 @@ internal static class NetworkFaults
         // All members are affected, because the dropped renewals are those that followers forward.
         var repair = await context.FaultLog.InjectAsync(
             [.. context.Cluster.Members.Select(m => context.CreateEffect(m, StateSets.Healthy) with { IsRequired = false })],
-            () => context.Cluster.Network.DropAsync(leader.Namespace!, "peer0", ["in"], NamespacedCluster.LeaseRenewalMatch),
+            () => NamespaceNetwork.DropAsync(leader.Namespace!, "peer0", ["in"], NamespaceNetwork.LeaseRenewalMatch),
             () => NamespaceNetwork.RestoreAsync(leader.Namespace!));
         var followers = context.Cluster.Members.Where(m => m != leader).Select(m => $"not_renewed {context.GetEndpoint(m)}");
         var heal = context.AddCondition(new FaultCondition(FaultLocation.PeerNetwork, null, () => Task.CompletedTask, repair));
@@ -178,7 +178,7 @@ internal static class NetworkFaults
                 Quorum = QuorumStatus.Excluded,
                 IsResponsive = false,
             },
-            () => context.Cluster.Network.DropAsync(member.Namespace!, "client0", directions),
+            () => NamespaceNetwork.DropAsync(member.Namespace!, "client0", directions),
             () => NamespaceNetwork.RestoreAsync(member.Namespace!),
             FaultLocation.ClientNetwork);
     }
@@ -194,7 +194,7 @@ internal static class NetworkFaults
                 Quorum = QuorumStatus.Unknown,
                 DropsClientRequests = true,
             },
-            () => context.Cluster.Network.DropAsync(member.Namespace!, "client0", BothDirections, match),
+            () => NamespaceNetwork.DropAsync(member.Namespace!, "client0", BothDirections, match),
             () => NamespaceNetwork.RestoreAsync(member.Namespace!),
             FaultLocation.ClientNetwork);
     }

@@ -17,6 +17,15 @@ internal static class ProcessFaults
         new("flapping", 3, FlapAsync) { IsMomentary = true, HasLongInjection = true },
     ];
 
+    /// <summary>This fault is not in <see cref="All"/>, because it does not state what a trial should expect.</summary>
+    public static Fault QuorumLoss { get; } = new("two members killed", 0, async context =>
+    {
+        EtcdMember[] members = [context.Cluster.Members[0], context.Cluster.Members[2]];
+        await Task.WhenAll(members.Select(member => member.KillAsync()));
+        return () => Task.WhenAll(members.Select(EnsureStartedAsync));
+    })
+    { MinMembers = 3 };
+
     public static async Task<RepairAction> FreezeAsync(FaultContext context)
     {
         var member = context.ReserveMember();

@@ -214,6 +214,6 @@ internal sealed class RemediationExecutor(FaultContext context)
 
     // etcdctl prints the alarms that it disarmed.
     private async Task<bool> DisarmAlarmsAsync() =>
-        (await context.Cluster.EtcdctlAsync(["alarm", "disarm"], context.Cluster.Members.FirstOrDefault(context.IsHealthy)))
+        (await context.Cluster.EtcdctlAsync(["alarm", "disarm"], context.Cluster.Members.FirstOrDefault(context.IsHealthy)?.Endpoint))
             .Contains("alarm:", StringComparison.Ordinal);
 }

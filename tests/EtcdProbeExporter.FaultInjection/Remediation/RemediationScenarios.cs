@@ -79,7 +79,7 @@ internal static class RemediationScenarios
     {
         var cluster = context.Cluster;
         var (name, node) = (cluster.NextMemberName(), await cluster.CreateNodeAsync());
-        await cluster.RetryEtcdctlAsync(["member", "add", name, "--peer-urls", node.PeerUrl, "-w", "json"]);
+        await cluster.WaitForEtcdctlAsync(["member", "add", name, "--peer-urls", node.PeerUrl, "-w", "json"]);
         context.FaultLog.SetVoterCount(2);
         var member = cluster.AddMember(name, node, cluster.Members[0].Release);
         return context.AddCondition(

@@ -6,11 +6,8 @@ internal sealed record AlertSample(TimeSpan At, IReadOnlyList<string> Alerts);
 /// <summary>The claims of one view that were made while the condition of one alert lasted.</summary>
 internal sealed record AlertComparison(string Alert, HealthView View, IReadOnlyList<HealthClaim> Claims)
 {
-    /// <summary>
-    /// Whether the view called the cluster healthy. <c>check</c> samples only a few seconds and can miss an intermittent condition, so it
-    /// disagrees only if every run does.
-    /// </summary>
-    public bool Disagrees => View == HealthView.Check ? Claims.All(claim => claim.IsHealthy) : Claims.Any(claim => claim.IsHealthy);
+    /// <summary>Whether the view ever called the cluster healthy.</summary>
+    public bool Disagrees => Claims.Any(claim => claim.IsHealthy);
 
     public override string ToString()
     {

@@ -17,14 +17,14 @@ internal sealed class AgreementRecorder : IAsyncDisposable
     private readonly HashSet<(int FaultNumber, string Alert)> _checkedAlerts = [];
     private readonly AlertOracle _oracle;
     private readonly HttpClient _exporter;
-    private readonly Func<RunningProcess> _startCheck;
+    private readonly Func<RunningProcess>? _startCheck;
     private readonly Func<TimeSpan> _now;
     private readonly Task _loops;
     private volatile bool _isFaultActive;
     private volatile FormatException? _error;
     private int _faultNumber;
 
-    private AgreementRecorder(AlertOracle oracle, int exporterPort, Func<RunningProcess> startCheck, Func<TimeSpan> now)
+    private AgreementRecorder(AlertOracle oracle, int exporterPort, Func<RunningProcess>? startCheck, Func<TimeSpan> now)
     {
         (_oracle, _startCheck, _now) = (oracle, startCheck, now);
         _exporter = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{exporterPort}"), Timeout = TimeSpan.FromSeconds(5) };
@@ -33,9 +33,9 @@ internal sealed class AgreementRecorder : IAsyncDisposable
     }
 
     /// <param name="exporterPort">The port of the running exporter.</param>
-    /// <param name="startCheck">Starts <c>check</c> with the exporter's configuration.</param>
+    /// <param name="startCheck">Starts <c>check</c> with the exporter's configuration, or is null to leave it out.</param>
     /// <param name="now">The clock for the recorded times.</param>
-    public static async Task<AgreementRecorder> StartAsync(int exporterPort, Func<RunningProcess> startCheck, Func<TimeSpan> now) =>
+    public static async Task<AgreementRecorder> StartAsync(int exporterPort, Func<RunningProcess>? startCheck, Func<TimeSpan> now) =>
         new(await AlertOracle.StartAsync(exporterPort), exporterPort, startCheck, now);
 
     public void BeginFault()
@@ -99,7 +99,7 @@ internal sealed class AgreementRecorder : IAsyncDisposable
         await RecordAsync(async () => HealthClaim.FromJson(await _exporter.GetStringAsync("/api/v1/status", _stop.Token)));
     }
 
-    // Each run adds load, so check runs only until it has reported a problem during each active alert.
+    // Each run adds load, so check runs once for each alert of a fault. An operator does not get a second result either.
     private async Task RunCheckAsync()
     {
         List<(int, string)> alerts;
@@ -109,7 +109,7 @@ internal sealed class AgreementRecorder : IAsyncDisposable
                 .Where(alert => AgreementChecker.CanShow(HealthView.Check, alert)).Select(alert => (_faultNumber, alert))];
         }
 
-        if (!_checkedAlerts.IsSupersetOf(alerts) && await RecordAsync(ReadCheckAsync) is { IsHealthy: false })
+        if (_startCheck is not null && !_checkedAlerts.IsSupersetOf(alerts) && await RecordAsync(ReadCheckAsync) is not null)
         {
             _checkedAlerts.UnionWith(alerts);
         }
@@ -117,7 +117,7 @@ internal sealed class AgreementRecorder : IAsyncDisposable
 
     private async Task<HealthClaim> ReadCheckAsync()
     {
-        await using var check = _startCheck();
+        await using var check = _startCheck!();
         await check.WaitForExitAsync(_stop.Token);
         return HealthClaim.FromCheck(check.ExitCode, check.Output + check.Errors);
     }

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Harness.Alerting;
 /// </summary>
 internal sealed class AlertingStack : IAsyncDisposable
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(120);
 
     private readonly List<IAsyncDisposable> _resources = [];
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-alerting-");
@@ -32,22 +32,15 @@ internal sealed class AlertingStack : IAsyncDisposable
 
     public PrometheusProcess Prometheus { get; private set; } = null!;
 
-    /// <param name="output">Receives the measured times.</param>
-    /// <param name="probeTimeout">The probe timeout of the exporter.</param>
-    /// <param name="etcdArguments">Additional arguments for every member.</param>
-    public static async Task<AlertingStack> StartAsync(OutputWriter output, string probeTimeout, params string[] etcdArguments) =>
-        await StartAsync(
-            await EtcdCluster.StartAsync(arguments: etcdArguments), output, new AlertingOptions { ProbeTimeout = probeTimeout });
-
     /// <param name="etcd">The cluster to monitor. It is disposed with the stack.</param>
     /// <param name="output">Receives the measured times.</param>
     /// <param name="options">The settings that differ from the defaults.</param>
-    public static async Task<AlertingStack> StartAsync(EtcdCluster etcd, OutputWriter output, AlertingOptions options)
+    public static async Task<AlertingStack> StartAsync(EtcdCluster etcd, OutputWriter output, AlertingOptions? options = null)
     {
         var stack = new AlertingStack(etcd, output);
         try
         {
-            await stack.StartAsync(options);
+            await stack.StartAsync(options ?? new());
             return stack;
         }
         catch

@@ -44,20 +44,19 @@ internal static class ClusterRestore
     /// <summary>The same with a revision bump for each member. Different bumps leave the members with different revisions.</summary>
     public static async Task RestoreDataAsync(EtcdCluster etcd, string snapshot, Func<EtcdMember, long> getRevisionBump)
     {
-        await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
+        await Task.WhenAll(etcd.Members.Where(m => m.IsRunning).Select(m => m.KillAsync()));
         foreach (var member in etcd.Members)
         {
-            Directory.Delete(Path.Combine(etcd.DataDirectory, member.Name), recursive: true);
-            var peers = string.Join(',', etcd.Members.Select(m => $"{m.Name}=http://127.0.0.1:{m.PeerPort}"));
+            Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
             var revisionBump = getRevisionBump(member);
             string[] bumpArguments = revisionBump == 0
                 ? [] : ["--bump-revision", revisionBump.ToString(CultureInfo.InvariantCulture), "--mark-compacted"];
             await RunningProcess.RunAsync(
-                etcd.Release.RestoreTool,
+                member.Release.RestoreTool,
                 [
-                    "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", Path.Combine(etcd.DataDirectory, member.Name),
-                    "--initial-cluster", peers, "--initial-cluster-token", Path.GetFileName(etcd.DataDirectory),
-                    "--initial-advertise-peer-urls", $"http://127.0.0.1:{member.PeerPort}", .. bumpArguments,
+                    "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", etcd.GetDataDirectory(member),
+                    "--initial-cluster", etcd.InitialCluster, "--initial-cluster-token", Path.GetFileName(etcd.DataDirectory),
+                    "--initial-advertise-peer-urls", etcd.GetNode(member).PeerUrl, .. bumpArguments,
                 ],
                 new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
         }

@@ -1,90 +1,61 @@
 using System.Globalization;
 using System.Text.Json;
+using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.Harness.Etcd;
 
-/// <summary>Runs a real etcd cluster on loopback with temporary data directories.</summary>
-internal sealed class EtcdCluster : IAsyncDisposable
+/// <summary>Runs a real etcd cluster with temporary data directories, on loopback or in network namespaces.</summary>
+internal class EtcdCluster : IAsyncDisposable
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
-    private readonly string _dataDirectory;
+    /// <summary>A busy machine can delay the leader for etcd's default of one second. A longer timeout delays the first election.</summary>
+    private static readonly string[] LongElectionTimeout = ["--election-timeout=5000"];
+
+    private readonly ClusterOptions _options;
     private readonly List<EtcdMember> _members = [];
+    private readonly Dictionary<EtcdMember, MemberNode> _nodes = []; // Includes former members.
+    private readonly NamespaceNetwork? _network;
+    private int _nextMemberIndex;
 
-    private EtcdCluster(EtcdRelease release, string data)
-    {
-        Release = release;
-        _dataDirectory = data;
-    }
+    protected EtcdCluster(ClusterOptions options) => (_options, _network) = (options, options.UsesNamespaces ? new() : null);
 
-    public EtcdRelease Release { get; }
+    public EtcdRelease Release => _options.Releases[0];
 
     /// <summary>The directory that contains one data directory per member, named after the member.</summary>
-    public string DataDirectory => _dataDirectory;
+    public string DataDirectory { get; } = TestDataDirectory.Create().FullName;
+
+    public NamespaceNetwork Network => _network ?? throw new InvalidOperationException("this cluster has no network namespaces");
 
     public IReadOnlyList<EtcdMember> Members => _members;
 
     public string Endpoints => string.Join(',', _members.Select(m => m.Endpoint));
 
-    /// <param name="members">The number of members.</param>
-    /// <param name="arguments">Additional arguments for every member.</param>
-    /// <param name="scheme">The client URL scheme, http or https. For https, the arguments must specify the certificates.</param>
+    /// <summary>The name=url pairs of all members, in the format of --initial-cluster.</summary>
+    public string InitialCluster => string.Join(',', _members.Select(m => $"{m.Name}={GetNode(m).PeerUrl}"));
+
+    /// <summary>The arguments with which etcdctl authenticates.</summary>
+    protected virtual IReadOnlyList<string> EtcdctlCredentials => [];
+
+    /// <summary>Starts a cluster and waits until it serves clients. See <see cref="ClusterOptions"/> for the other parameters.</summary>
     /// <param name="release">The name of the release, or null for the release under test.</param>
-    /// <param name="advertise">Maps a member's client URL to the URLs that it advertises. By default, it advertises that URL.</param>
+    /// <param name="testsElections">Whether to keep etcd's election timeout. Otherwise, a busy machine causes no election.</param>
     public static async Task<EtcdCluster> StartAsync(
         int members = 3, IReadOnlyList<string>? arguments = null, string scheme = "http", string? release = null,
-        Func<string, string>? advertise = null)
+        Func<string, string>? advertise = null, bool usesNamespaces = false, bool testsElections = false)
     {
-        var data = TestDataDirectory.Create().FullName;
-        var cluster = new EtcdCluster(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), data);
-        var ports = Enumerable.Range(0, members).Select(_ => (Client: Ports.Next(), Peer: Ports.Next())).ToList();
-        var peerScheme = arguments?.Contains("--peer-cert-file") == true ? "https" : "http";
-        var peers = string.Join(',', ports.Select((p, i) => $"m{i}={peerScheme}://127.0.0.1:{p.Peer}"));
-        for (var i = 0; i < members; i++)
+        var releases = Enumerable.Repeat(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), members).ToList();
+        var cluster = new EtcdCluster(new(releases, [.. testsElections || members == 1 ? [] : LongElectionTimeout, .. arguments ?? []])
         {
-            var client = $"{scheme}://127.0.0.1:{ports[i].Client}";
-            var peer = $"{peerScheme}://127.0.0.1:{ports[i].Peer}";
-            cluster._members.Add(new EtcdMember(cluster.Release, $"m{i}", ports[i].Client, ports[i].Peer, Path.Combine(data, $"m{i}"),
-            [
-                "--name", $"m{i}", "--data-dir", Path.Combine(data, $"m{i}"),
-                "--listen-client-urls", client, "--advertise-client-urls", advertise?.Invoke(client) ?? client,
-                "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
-                "--initial-cluster", peers, "--initial-cluster-state", "new", "--initial-cluster-token", Path.GetFileName(data),
-                "--logger", "zap", "--log-outputs", "stderr",
-                .. arguments ?? [],
-            ]));
-        }
-
-        try
-        {
-            cluster._members.ForEach(m => m.Start());
-            if (scheme == "http")
-            {
-                await cluster.WaitForLeaderAsync();
-            }
-            else
-            {
-                // Status cannot be queried without a certificate, so wait for the log message instead. A member that is frozen before it
-                // listens would refuse connections.
-                await Condition.EventuallyAsync(
-                    () => Task.FromResult(cluster._members.All(m => m.Log.Contains("serving client traffic", StringComparison.Ordinal))),
-                    StartTimeout,
-                    "every member serves clients");
-            }
-
-            // Disposing the cluster kills its members, so the detector finishes then at the latest.
-            var elections = new UnexpectedElectionDetector([.. cluster._members]);
-            cluster._members.ForEach(m => m.BeforeFault = elections.Finish);
-            return cluster;
-        }
-        catch (Exception e)
-        {
-            var logs = string.Join('\n', cluster._members.Select(m => $"--- {m.Name}\n{m.Log}"));
-            await cluster.DisposeAsync();
-            throw new InvalidOperationException($"{cluster.Release} did not start: {e.Message}\n{logs}", e);
-        }
+            Scheme = scheme,
+            UsesPeerTls = arguments?.Contains("--peer-cert-file") == true,
+            UsesNamespaces = usesNamespaces,
+            Advertise = advertise,
+        });
+        await cluster.InitializeAsync();
+        return cluster;
     }
 
     /// <summary>Waits until a quorum agrees on a leader that also responds to status requests, and returns that member.</summary>
@@ -100,7 +71,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
                     : null;
             },
             m => m is not null,
-            StartTimeout,
+            WaitTimeout,
             "a quorum agrees on a leader");
         return found!;
     }
@@ -111,69 +82,85 @@ internal sealed class EtcdCluster : IAsyncDisposable
         return _members.First(m => m != leader);
     }
 
-    /// <summary>Adds a learner to the running cluster and starts it. The caller disposes it.</summary>
+    public MemberNode GetNode(EtcdMember member) => _nodes[member];
+
+    public string GetDataDirectory(EtcdMember member) => Path.Combine(DataDirectory, member.Name);
+
+    /// <summary>Returns the current member that matches, or else the last former member that did.</summary>
+    public EtcdMember? FindMember(Predicate<EtcdMember> predicate) =>
+        _members.Find(predicate) ?? _nodes.Keys.LastOrDefault(m => predicate(m));
+
+    public string NextMemberName() => $"m{_nextMemberIndex++}";
+
+    public async Task<MemberNode> CreateNodeAsync()
+    {
+        var node = _network is null ? MemberNode.CreateOnLoopback() : await _network.AddNodeAsync();
+        return node with
+        {
+            PeerScheme = _options.UsesPeerTls ? "https" : "http",
+            PeerRelay = _options.UsesPeerRelays ? new TcpRelay(RelayMode.Forward, node.PeerPort) : null,
+        };
+    }
+
+    /// <summary>Creates a member for the running cluster. The caller must add it to etcd's member list and start it.</summary>
+    public EtcdMember AddMember(string name, MemberNode node, EtcdRelease release) =>
+        AddMember(name, node, release, $"{InitialCluster},{name}={node.PeerUrl}".TrimStart(','), "existing");
+
+    /// <summary>Removes a member from <see cref="Members"/>, but not from etcd's member list.</summary>
+    public void RemoveMember(EtcdMember member) => _members.Remove(member);
+
+    /// <summary>Adds a learner to the running cluster and starts it. It is not one of the <see cref="Members"/>.</summary>
     public async Task<EtcdMember> AddLearnerAsync()
     {
-        var name = $"m{_members.Count}";
-        var peers = _members.Select(m => (m.Name, m.PeerPort)).ToList();
-        return await JoinAsync(name, Ports.Next(), Ports.Next(), peers, "--learner");
+        var learner = await JoinAsync(NextMemberName(), await CreateNodeAsync(), "--learner");
+        RemoveMember(learner);
+        return learner;
     }
 
     /// <summary>Removes a stopped member and starts a new one with the same name and addresses and an empty data directory.</summary>
     public async Task<EtcdMember> ReplaceAsync(EtcdMember member)
     {
-        var others = _members.Where(m => m != member).ToList();
-        using var list = JsonDocument.Parse(
-            await EtcdctlAsync(["member", "list", "-w", "json"], string.Join(',', others.Select(m => m.Endpoint))));
-        var id = list.RootElement.GetProperty("members").EnumerateArray().Single(m => m.GetProperty("name").GetString() == member.Name)
-            .GetProperty("ID").GetUInt64();
-        await EtcdctlAsync(["member", "remove", id.ToString("x", CultureInfo.InvariantCulture)], others[0].Endpoint);
-        Directory.Delete(Path.Combine(_dataDirectory, member.Name), recursive: true);
-        var index = _members.IndexOf(member);
-        _members.RemoveAt(index);
-        var joined = await JoinAsync(member.Name, member.ClientPort, member.PeerPort, [.. others.Select(m => (m.Name, m.PeerPort))]);
-        _members.Insert(index, joined);
-        return joined;
+        RemoveMember(member);
+        await RemoveFromMemberListAsync(member, _members[0]);
+        Directory.Delete(GetDataDirectory(member), recursive: true);
+        return await JoinAsync(member.Name, GetNode(member));
     }
 
-    private async Task<EtcdMember> JoinAsync(
-        string name, int clientPort, int peerPort, IReadOnlyList<(string Name, int PeerPort)> others, params string[] arguments)
+    public async Task RemoveFromMemberListAsync(EtcdMember member, EtcdMember through)
     {
-        var (client, peer) = ($"http://127.0.0.1:{clientPort}", $"http://127.0.0.1:{peerPort}");
-        var added = "";
-        await Condition.EventuallyAsync(
-            async () =>
-            {
-                try
-                {
-                    added = await EtcdctlAsync(["member", "add", name, .. arguments, "--peer-urls", peer, "-w", "json"]);
-                    return true;
-                }
-                catch (InvalidOperationException)
-                {
-                    return false; // etcd returns "unhealthy cluster" for a few seconds after startup.
-                }
-            },
-            StartTimeout,
-            $"{name} is added to the cluster");
-        using var json = JsonDocument.Parse(added);
-        var id = json.RootElement.GetProperty("member").GetProperty("ID").GetUInt64();
-        var peers = string.Join(',', others.Select(m => $"{m.Name}=http://127.0.0.1:{m.PeerPort}").Append($"{name}={peer}"));
-        var data = Path.Combine(_dataDirectory, name);
-        var member = new EtcdMember(Release, name, clientPort, peerPort, data,
-        [
-            "--name", name, "--data-dir", data, "--listen-client-urls", client, "--advertise-client-urls", client,
-            "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
-            "--initial-cluster", peers, "--initial-cluster-state", "existing", "--logger", "zap", "--log-outputs", "stderr",
-        ])
-        { MemberId = id.ToString("x", CultureInfo.InvariantCulture) };
-        member.Start();
-        return member;
+        using var list = JsonDocument.Parse(await EtcdctlAsync(["member", "list", "-w", "json"], through));
+        var entry = list.RootElement.GetProperty("members").EnumerateArray().First(m => m.GetProperty("name").GetString() == member.Name);
+        await WaitForEtcdctlAsync(["member", "remove", $"{entry.GetProperty("ID").GetUInt64():x}"], through);
     }
 
-    /// <summary>Runs the etcdctl of the same release against the given endpoints, or against all members by default.</summary>
-    public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, string? endpoints = null) => RunningProcess.RunAsync(
-        Release.Etcdctl, ["--endpoints", endpoints ?? Endpoints, .. arguments], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
+    /// <summary>Runs etcdctl against the given endpoints, or against all running members by default.</summary>
+    public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, string? endpoints = null) =>
+        RunEtcdctlAsync(_members[0], endpoints ?? string.Join(',', _members.Where(m => m.IsRunning).Select(m => m.Endpoint)), arguments);
+
+    /// <summary>Runs the etcdctl of a member's release against that member.</summary>
+    /// <param name="input">A line for the standard input, or null for none.</param>
+    public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, EtcdMember member, string? input = null) =>
+        RunEtcdctlAsync(member, member.Endpoint, arguments, input);
+
+    /// <summary>Waits until an etcdctl command succeeds. etcd rejects many requests during elections and just after startup.</summary>
+    public async Task<string> WaitForEtcdctlAsync(IReadOnlyList<string> arguments, EtcdMember? member = null)
+    {
+        var (_, output) = await Condition.EventuallyAsync(
+            TryAsync, run => run.Succeeded, WaitTimeout, $"etcdctl {string.Join(' ', arguments)} succeeds");
+        return output;
+
+        async Task<(bool Succeeded, string Output)> TryAsync()
+        {
+            try
+            {
+                return (true, await (member is null ? EtcdctlAsync(arguments) : EtcdctlAsync(arguments, member)));
+            }
+            catch (InvalidOperationException e)
+            {
+                return (false, e.Message);
+            }
+        }
+    }
 
     /// <summary>
     /// Returns the revision that a member reports through the JSON gateway, or null if it does not respond within one second.
@@ -198,24 +185,97 @@ internal sealed class EtcdCluster : IAsyncDisposable
         return status.Revision;
     }
 
-    /// <summary>Returns the leader's term. The term increases with every election, even if the same member wins.</summary>
-    public async Task<long> GetTermAsync()
+    public virtual async ValueTask DisposeAsync()
     {
-        var status = await GetStatusAsync(await WaitForLeaderAsync());
-        return status.Term;
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var member in _members)
+        foreach (var member in _nodes.Keys)
         {
             await member.DisposeAsync();
         }
 
-        Directory.Delete(_dataDirectory, recursive: true);
+        foreach (var relay in _nodes.Values.Select(node => node.PeerRelay).OfType<TcpRelay>().Distinct())
+        {
+            await relay.DisposeAsync();
+        }
+
+        await (_network?.DisposeAsync() ?? ValueTask.CompletedTask);
+        Directory.Delete(DataDirectory, recursive: true);
     }
 
-    private static async Task<(EtcdMember Member, string? Id, string? Leader, long Revision, long Term)> GetStatusAsync(EtcdMember member)
+    /// <summary>Creates and starts the initial members. If that fails, it disposes the cluster and reports their log output.</summary>
+    protected async Task InitializeAsync()
+    {
+        try
+        {
+            var nodes = new List<(string Name, MemberNode Node, EtcdRelease Release)>();
+            foreach (var release in _options.Releases)
+            {
+                nodes.Add((NextMemberName(), await CreateNodeAsync(), release));
+            }
+
+            var peers = string.Join(',', nodes.Select(n => $"{n.Name}={n.Node.PeerUrl}"));
+            nodes.ForEach(n => AddMember(n.Name, n.Node, n.Release, peers, "new"));
+            await StartMembersAsync();
+        }
+        catch (Exception e)
+        {
+            var logs = string.Join('\n', _members.Select(m => $"--- {m.Name}\n{m.Log[Math.Max(0, m.Log.Length - 5000)..]}"));
+            await DisposeAsync();
+            throw new InvalidOperationException($"{Release} did not start: {e.Message}\n{logs}", e);
+        }
+    }
+
+    /// <summary>Starts the initial members and waits until each serves clients, which it does only after an election.</summary>
+    protected virtual async Task StartMembersAsync()
+    {
+        _members.ForEach(m => m.Start());
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(_members.TrueForAll(m => m.Log.Contains("serving client traffic", StringComparison.Ordinal))),
+            WaitTimeout,
+            "every member serves clients");
+    }
+
+    /// <summary>Returns the arguments that differ between members, such as their certificates.</summary>
+    protected virtual IEnumerable<string> CreateArguments(string name, MemberNode node) => [];
+
+    private EtcdMember AddMember(string name, MemberNode node, EtcdRelease release, string peers, string clusterState)
+    {
+        var (client, data) = ($"{_options.Scheme}://{node.Host}:{node.ClientPort}", Path.Combine(DataDirectory, name));
+        string[] arguments =
+        [
+            "--name", name, "--data-dir", data, "--logger", "zap", "--log-outputs", "stderr",
+            "--listen-client-urls", client, "--advertise-client-urls", _options.Advertise?.Invoke(client) ?? client,
+            "--listen-peer-urls", $"{node.PeerScheme}://{node.Host}:{node.PeerPort}", "--initial-advertise-peer-urls", node.PeerUrl,
+            "--initial-cluster", peers, "--initial-cluster-state", clusterState, "--initial-cluster-token", Path.GetFileName(DataDirectory),
+            .. CreateArguments(name, node), .. _options.Arguments,
+        ];
+        var member = new EtcdMember(release, name, node.ClientPort, node.PeerPort, data, arguments)
+        {
+            Host = node.Host,
+            Namespace = node.Namespace,
+        };
+        _nodes[member] = node;
+        _members.Add(member);
+        return member;
+    }
+
+    private async Task<EtcdMember> JoinAsync(string name, MemberNode node, params string[] arguments)
+    {
+        using var added = JsonDocument.Parse(
+            await WaitForEtcdctlAsync(["member", "add", name, .. arguments, "--peer-urls", node.PeerUrl, "-w", "json"]));
+        var member = AddMember(name, node, Release);
+        member.MemberId = $"{added.RootElement.GetProperty("member").GetProperty("ID").GetUInt64():x}";
+        member.Start();
+        return member;
+    }
+
+    private Task<string> RunEtcdctlAsync(EtcdMember member, string endpoints, IReadOnlyList<string> arguments, string? input = null)
+    {
+        string[] command = [member.Release.Etcdctl, "--endpoints", endpoints, .. EtcdctlCredentials, .. arguments];
+        command = input is null ? command : ["sh", "-c", "printf '%s\\n' \"$0\" | \"$@\"", input, .. command];
+        return RunningProcess.RunAsync(command[0], command[1..], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
+    }
+
+    private static async Task<(EtcdMember Member, string? Id, string? Leader, long Revision)> GetStatusAsync(EtcdMember member)
     {
         try
         {
@@ -227,11 +287,11 @@ internal sealed class EtcdCluster : IAsyncDisposable
             long GetHeaderValue(string name) =>
                 header.TryGetProperty(name, out var number) ? long.Parse(number.GetString()!, CultureInfo.InvariantCulture) : 0;
             return (member, header.GetProperty("member_id").GetString(), json.RootElement.GetProperty("leader")
-                .GetString(), GetHeaderValue("revision"), GetHeaderValue("raft_term"));
+                .GetString(), GetHeaderValue("revision"));
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or KeyNotFoundException)
         {
-            return (member, null, null, 0, 0); // The member is still starting, or a fault has been injected.
+            return (member, null, null, 0); // The member is still starting, or a fault has been injected.
         }
     }
 }

@@ -40,7 +40,7 @@ internal sealed class EtcdMember(
     public string Endpoint => string.Create(CultureInfo.InvariantCulture, $"{Host}:{clientPort}");
 
     /// <summary>The member ID in hexadecimal, or null unless the member was added to a running cluster.</summary>
-    public string? MemberId { get; init; }
+    public string? MemberId { get; set; }
 
     /// <summary>The ID of the running process.</summary>
     public int ProcessId => Process.Id;
@@ -51,17 +51,7 @@ internal sealed class EtcdMember(
 
     public bool IsRunning => _process is { HasExited: false };
 
-    /// <summary>Called before each access to the process, which every fault requires, and before heavy load.</summary>
-    public Action? BeforeFault { get; set; }
-
-    private RunningProcess Process
-    {
-        get
-        {
-            BeforeFault?.Invoke();
-            return _process ?? throw new InvalidOperationException($"{name} is not running");
-        }
-    }
+    private RunningProcess Process => _process ?? throw new InvalidOperationException($"{name} is not running");
 
     // etcd 3.4 refuses to start on arm64 unless ETCD_UNSUPPORTED_ARCH is set.
     public void Start(IReadOnlyDictionary<string, string>? environment = null)
@@ -97,8 +87,7 @@ internal sealed class EtcdMember(
     }
 
     /// <summary>
-    /// Freezes members for the given duration. A single shell sends both signals so that a busy machine adds little to the pause, because
-    /// an election would start after one second.
+    /// Freezes members for the given duration. A single shell sends both signals so that a busy machine adds little to the pause.
     /// </summary>
     public static Task FreezeForAsync(TimeSpan duration, IEnumerable<EtcdMember> members) => RunningProcess.RunAsync(
         "bash", ["-c", "time=$0; kill -STOP $@; sleep $time; kill -CONT $@",

@@ -17,9 +17,6 @@ public sealed partial record EtcdRelease(string Name, string Etcd, string Etcdct
     public static string? KinePath { get; } = GetReleaseDirectories().Append(GetUnpackedDirectory(Kine))
         .Select(f => Path.Combine(f, Kine)).FirstOrDefault(File.Exists);
 
-    /// <summary>The releases that every test can assume are installed.</summary>
-    public static IReadOnlyList<string> Required { get; } = ["3.4", "3.5"];
-
     /// <summary>
     /// The installed releases: those that eng/install-test-tools.sh unpacks, those in ETCD_RELEASES, and the system's. The variable is a
     /// colon-separated list of directories that contain etcd and etcdctl, either directly or in subdirectories.

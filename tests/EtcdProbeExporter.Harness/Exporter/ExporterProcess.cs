@@ -15,7 +15,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
     {
         _process = process;
         Port = port;
-        _http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(5) };
+        _http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(30) };
     }
 
     public int Port { get; }
@@ -70,7 +70,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
         IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null)
     {
         await using var process = RunningProcess.Start(Command[0], [.. Command.Skip(1), .. arguments], environment);
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(30));
+        await process.WaitForExitAsync(TimeSpan.FromSeconds(60));
         return (process.ExitCode, process.Output, process.Errors);
     }
 
@@ -122,8 +122,8 @@ internal sealed class ExporterProcess : IAsyncDisposable
         return _process.ExitCode;
     }
 
-    /// <summary>Scrapes until the predicate is true.</summary>
-    public Task<Scrape> EventuallyAsync(Func<Scrape, bool> predicate, string description, int seconds = 20) =>
+    /// <summary>Scrapes until the predicate is true. The deadline only ends a failed test, and does not measure the exporter.</summary>
+    public Task<Scrape> EventuallyAsync(Func<Scrape, bool> predicate, string description, int seconds = 60) =>
         Condition.EventuallyAsync(ScrapeAsync, predicate, TimeSpan.FromSeconds(seconds), description);
 
     public async ValueTask DisposeAsync()

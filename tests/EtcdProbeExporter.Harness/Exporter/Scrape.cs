@@ -19,13 +19,6 @@ internal sealed class Scrape(ExpositionText text)
     public double TotalFailures(EtcdMember member) =>
         text.Samples("etcd_probe_failures_total").Where(s => s.Has(("etcd_endpoint", member.Endpoint))).Sum(s => s.Value);
 
-    /// <summary>
-    /// Returns the number of skipped ticks. Ticks skipped because the exporter was paused are excluded, since a busy machine causes those.
-    /// </summary>
-    public double Skipped(EtcdMember member) =>
-        text.Samples("etcd_probe_skipped_total")
-            .Where(s => s.Has(("etcd_endpoint", member.Endpoint)) && s.Labels["reason"] != "paused").Sum(s => s.Value);
-
     public double InFlight(EtcdMember member, string operation) =>
         text.Value("etcd_probe_in_flight_seconds", ("etcd_endpoint", member.Endpoint), ("operation", operation)) ?? double.NaN;
 

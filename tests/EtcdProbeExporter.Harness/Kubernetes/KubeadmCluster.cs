@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Nodes;
+using EtcdProbeExporter.Harness.Network;
 
 namespace EtcdProbeExporter.Harness.Kubernetes;
 
@@ -74,13 +74,13 @@ internal sealed class KubeadmCluster : IAsyncDisposable
 
     private async Task StartMembersAsync((string Name, string Value)[] etcdFlags)
     {
-        var network = Add(new NodeNetwork());
-        await network.CreateAsync(NodeCount);
-        Nodes =
-        [
-            .. Enumerable.Range(0, NodeCount).Select(i =>
-                new KubeadmNode($"cp{i}", network.GetAddress(i), network.GetNamespace(i), Path.Combine(_directory.FullName, $"cp{i}"))),
-        ];
+        var network = Add(new NamespaceNetwork());
+        for (var i = 0; i < NodeCount; i++)
+        {
+            var (address, _, _, networkNamespace) = await network.AddNodeAsync();
+            Nodes = [.. Nodes, new KubeadmNode($"cp{i}", address, networkNamespace!, Path.Combine(_directory.FullName, $"cp{i}"))];
+        }
+
         var initialCluster = string.Join(',', Nodes.Select(node => $"{node.Name}=https://{node.Address}:2380"));
         foreach (var node in Nodes)
         {

@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Harness.Processes;
-
 namespace EtcdProbeExporter.Harness.Kubernetes;
 
 /// <summary>Locates the Kubernetes binaries that eng/install-test-tools.sh installs for a full test run.</summary>
@@ -15,10 +13,7 @@ internal static class KubernetesTools
 
     public static string Helm => GetPath("helm");
 
-    /// <summary>The reason to skip tests that need these binaries, or null if they are installed or if this is a CI run.</summary>
-    public static string? SkipReason => Tools.IsCi || Array.TrueForAll([ApiServer, ControllerManager, Kubeadm, Kubectl, Helm], File.Exists)
-        ? null
-        : "needs Kubernetes: run ./eng/install-test-tools.sh --all";
+    public static bool AreInstalled => Array.TrueForAll([ApiServer, ControllerManager, Kubeadm, Kubectl, Helm], File.Exists);
 
     private static string GetPath(string binary) => Path.Combine(Repository.Root, "artifacts/kubernetes/bin", binary);
 }

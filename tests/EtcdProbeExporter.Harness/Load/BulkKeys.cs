@@ -78,7 +78,6 @@ internal static class BulkKeys
 
     private static HttpClient CreateClient(EtcdMember member)
     {
-        member.BeforeFault?.Invoke();
         return new() { BaseAddress = new Uri($"http://{member.Endpoint}"), Timeout = TimeSpan.FromMinutes(2) };
     }
 

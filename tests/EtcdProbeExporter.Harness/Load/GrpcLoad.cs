@@ -29,7 +29,6 @@ internal sealed class GrpcLoad : IAsyncDisposable
     /// <param name="request">The request message.</param>
     public GrpcLoad(IReadOnlyList<EtcdMember> members, int clients, string method, IMessage request)
     {
-        members[0].BeforeFault?.Invoke();
         _frame = [.. new byte[FrameHeaderBytes], .. request.ToByteArray()];
         BinaryPrimitives.WriteInt32BigEndian(_frame.AsSpan(1), _frame.Length - FrameHeaderBytes);
         _clients = Task.WhenAll(Enumerable.Range(0, clients).Select(

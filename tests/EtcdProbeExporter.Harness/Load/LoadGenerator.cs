@@ -17,7 +17,6 @@ internal sealed class LoadGenerator : IAsyncDisposable
 
     private LoadGenerator(EtcdCluster etcd, int clients)
     {
-        etcd.Members[0].BeforeFault?.Invoke();
         _members = [.. etcd.Members.Select(m =>
             new HttpClient { BaseAddress = new Uri($"http://{m.Endpoint}"), Timeout = TimeSpan.FromSeconds(30) })];
         _clients = Task.WhenAll(Enumerable.Range(0, clients).Select(i => Task.Run(() => RunClientAsync(i))));

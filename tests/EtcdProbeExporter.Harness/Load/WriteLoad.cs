@@ -16,7 +16,6 @@ internal sealed class WriteLoad : IAsyncDisposable
     /// <param name="interval">The pause between two writes of a client.</param>
     public WriteLoad(IReadOnlyList<EtcdMember> members, int clients, int valueBytes, TimeSpan interval)
     {
-        members[0].BeforeFault?.Invoke();
         var value = Convert.ToBase64String(new byte[valueBytes]);
         _clients = Task.WhenAll(Enumerable.Range(0, clients).Select(client => RunClientAsync(
             new Uri($"http://{members[client % members.Count].Endpoint}/v3/kv/put"),

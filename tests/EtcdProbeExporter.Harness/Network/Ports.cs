@@ -12,11 +12,11 @@ namespace EtcdProbeExporter.Harness.Network;
 /// </summary>
 internal static class Ports
 {
-    private const int FirstPort = 20_000;
+    public const int First = 20_000;
     private const int PortCount = 12_000;
 
-    private static readonly string LockDirectory = Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), "etcd-probe-test-ports"))
-        .FullName;
+    private static readonly string LockDirectory =
+        Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), $"etcd-probe-test-ports-{Environment.UserName}")).FullName;
 
     private static readonly ConcurrentBag<FileStream> LockFiles = [];
 
@@ -26,7 +26,7 @@ internal static class Ports
     {
         while (true)
         {
-            var port = FirstPort + (Interlocked.Increment(ref _next) % PortCount);
+            var port = First + (Interlocked.Increment(ref _next) % PortCount);
             try
             {
                 var lockFile = new FileStream(
@@ -42,7 +42,7 @@ internal static class Ports
                 socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
                 return port;
             }
-            catch (Exception e) when (e is SocketException or IOException or UnauthorizedAccessException)
+            catch (Exception e) when (e is SocketException or IOException)
             {
                 // The port is in use by a listener or another test run. Try the next one.
             }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Faults;
@@ -10,15 +9,16 @@ using Xunit.Abstractions;
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
 
 /// <summary>
-/// Follows a real fault to the webhook and checks which alerts reach each receiver, which are inhibited, and that they resolve.
+/// Follows a real fault to the webhook, and checks that its alerts reach their receivers and resolve. The paging scorecard checks which
+/// alerts must not fire.
 /// </summary>
 public sealed class AlertingTests(ITestOutputHelper output)
 {
-    private Task<AlertingStack> StartAsync(string timeout = "3s", params string[] arguments) =>
-        AlertingStack.StartAsync(output.WriteLine, timeout, arguments);
+    private async Task<AlertingStack> StartAsync(string timeout = "3s", params string[] arguments) => await AlertingStack.StartAsync(
+        await EtcdCluster.StartAsync(arguments: arguments), output.WriteLine, new AlertingOptions { ProbeTimeout = timeout });
 
     [AlertingFact]
-    public async Task Frozen_follower_creates_tickets_and_does_not_page()
+    public async Task Frozen_follower_creates_tickets()
     {
         await using var stack = await StartAsync();
         var frozen = await stack.Etcd.GetFollowerAsync();
@@ -27,7 +27,6 @@ public sealed class AlertingTests(ITestOutputHelper output)
         await frozen.FreezeAsync();
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdEndpointDown", "EtcdFaultToleranceExhausted");
 
-        stack.Receiver.GetDeliveredNames("pager").Should().BeEmpty();
         await frozen.ThawAsync();
         await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
@@ -35,7 +34,7 @@ public sealed class AlertingTests(ITestOutputHelper output)
     [AlertingFact]
     public async Task Two_killed_members_page_for_quorum_loss()
     {
-        await using var stack = await StartAsync();
+        await using var stack = await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: true), output.WriteLine);
         var killed = stack.Etcd.Members.Take(2).ToList();
 
         var faultStartedAt = Stopwatch.GetTimestamp();
@@ -44,7 +43,6 @@ public sealed class AlertingTests(ITestOutputHelper output)
             "pager", faultStartedAt, "EtcdQuorumLost", "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdNoLeader");
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdEndpointDown");
 
-        stack.Receiver.GetDeliveredNames("tickets").Should().NotContain("EtcdFaultToleranceExhausted", "EtcdQuorumLost inhibits it");
         killed.ForEach(m => m.Start());
         await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
@@ -72,7 +70,7 @@ public sealed class AlertingTests(ITestOutputHelper output)
     /// Simulates the compaction of a large database: writes are delayed but none fails, and no member stays unhealthy for long.
     /// </summary>
     [AlertingFact]
-    public async Task Short_stalls_without_failed_writes_burn_only_the_latency_budget()
+    public async Task Short_stalls_without_failed_writes_burn_the_latency_budget()
     {
         await using var stack = await StartAsync("10s");
         var faultStartedAt = Stopwatch.GetTimestamp();
@@ -82,44 +80,5 @@ public sealed class AlertingTests(ITestOutputHelper output)
         await using var stalls = new DutyCycle(
             stopped: TimeSpan.FromSeconds(1.75), running: TimeSpan.FromSeconds(1), stack.Etcd.Members.Select(m => m.ProcessId));
         await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdWriteLatencyBudgetBurn");
-
-        stack.Receiver.GetDeliveredNames("pager").Should().NotContain("EtcdClusterWritesFailing")
-            .And.NotContain("EtcdWriteErrorBudgetBurn");
-    }
-
-    /// <summary>Uses a minimum rule duration, because an election takes seconds no matter how much the rules are accelerated.</summary>
-    [AlertingFact]
-    public async Task Rolling_restart_fires_no_alert()
-    {
-        await using var stack = await AlertingStack.StartAsync(
-            await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { MinForDuration = TimeSpan.FromSeconds(15) });
-        foreach (var member in stack.Etcd.Members)
-        {
-            await member.StopAsync();
-            member.Start();
-
-            // Wait for this member before restarting the next, as an operator would. Only the rules are accelerated, not etcd.
-            await Condition.EventuallyAsync(
-                () =>
-                    stack.Prometheus.QueryAsync(
-                        "etcd_probe_cluster_failure_tolerance == 1 and on () (etcd_probe_cluster_members_healthy == 3)"),
-                tolerance => tolerance is [1],
-                TimeSpan.FromSeconds(60),
-                "the member has rejoined");
-        }
-
-        // Once no alert is pending, check that none has fired.
-        await Condition.EventuallyAsync(
-            () => stack.Prometheus.QueryAsync("ALERTS{alertstate=\"pending\"} or vector(0)"),
-            pending => pending is [0],
-            TimeSpan.FromSeconds(120),
-            "no alert is pending");
-        (
-            await stack.Prometheus.QueryLabelValuesAsync(
-                "count_over_time(ALERTS{alertstate=\"firing\",alertname!=\"EtcdProbeWatchdog\"}[5m])", "alertname")).Should().BeEmpty();
-        (await stack.Prometheus.QueryAsync("count(count_over_time(ALERTS{alertstate=\"pending\"}[5m])) > 0")).Should()
-            .NotBeEmpty("the restart made an alert pending");
-        stack.Receiver.GetDeliveredNames("pager").Should().BeEmpty();
-        stack.Receiver.GetDeliveredNames("tickets").Should().BeEmpty();
     }
 }

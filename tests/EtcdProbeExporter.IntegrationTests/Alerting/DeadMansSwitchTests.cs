@@ -20,7 +20,7 @@ public sealed class DeadMansSwitchTests
           - { target_matchers: ['alertname = InfoInhibitor'] }
         """;
 
-    [EtcdFact("amtool", "prometheus-alertmanager")]
+    [ToolFact("amtool", "prometheus-alertmanager")]
     public async Task Kube_prometheus_stack_does_not_inhibit_the_watchdog()
     {
         var severity = RuleFiles.Alerts.Single(alert => alert.Alert == "EtcdProbeWatchdog").Labels["severity"];
@@ -42,14 +42,14 @@ public sealed class DeadMansSwitchTests
                     "--cluster.listen-address", "",
                 ]);
             await Condition.EventuallyAsync(
-                async () => await TryAddAlertAsync("InfoInhibitor", "none"), TimeSpan.FromSeconds(30), "Alertmanager accepts alerts");
+                async () => await TryAddAlertAsync("InfoInhibitor", "none"), TimeSpan.FromSeconds(60), "Alertmanager accepts alerts");
 
             await TryAddAlertAsync("AnyOther", "info");
             await TryAddAlertAsync("EtcdProbeWatchdog", severity);
 
             await Condition.EventuallyAsync(
                 () => Task.FromResult(receiver.GetDeliveredNames("watchdog").Contains("EtcdProbeWatchdog")),
-                TimeSpan.FromSeconds(30),
+                TimeSpan.FromSeconds(60),
                 "the dead man's switch receives the watchdog alert");
             receiver.GetDeliveredNames("watchdog").Should()
                 .NotContain("AnyOther", "InfoInhibitor inhibits info alerts while nothing else fires");

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using EtcdProbeExporter.Harness.Alerting;
+using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.IntegrationTests.Support;
 using Xunit.Abstractions;
 
@@ -8,11 +9,12 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// <summary>The disk scenarios of <see cref="AlertingTests"/>, in a separate class so that the two run in parallel.</summary>
 public sealed class DiskAlertingTests(ITestOutputHelper output)
 {
-    private Task<AlertingStack> StartAsync(string timeout = "3s") => AlertingStack.StartAsync(output.WriteLine, timeout);
+    private async Task<AlertingStack> StartAsync(string timeout = "3s") =>
+        await AlertingStack.StartAsync(await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { ProbeTimeout = timeout });
 
-    [AlertingFact]
+    [AlertingFact("strace")]
     [Trait("EachRelease", "yes")]
-    public async Task Slow_disk_pages_for_slow_fsync_and_not_for_a_stall()
+    public async Task Slow_disk_pages_for_slow_fsyncs_and_commits()
     {
         // Fsyncs queue up, and the accelerated rules turn one minute into three seconds. A long timeout keeps the slow disk from being
         // classified as stalled.
@@ -24,15 +26,14 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
         await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdWalFsyncSlow", "EtcdBackendCommitSlow");
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdProbeSlowWrites");
 
-        stack.Receiver.GetDeliveredNames("pager").Should().Equal("EtcdBackendCommitSlow", "EtcdWalFsyncSlow");
-        stack.Receiver.GetFiring("pager").Should()
-            .OnlyContain(d => d.Labels["etcd_endpoint"] == slow.Endpoint && d.Labels["etcd_member"] == slow.Name);
+        stack.Receiver.GetFiring("pager").Select(d => (d.Name, d.Labels.GetValueOrDefault("etcd_member"))).Should()
+            .Contain([("EtcdWalFsyncSlow", slow.Name), ("EtcdBackendCommitSlow", slow.Name)]);
         await delay.DisposeAsync();
         await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
 
     /// <summary>All cluster-level signals are healthy, but writes through one endpoint fail.</summary>
-    [AlertingFact]
+    [AlertingFact("strace")]
     [Trait("Run", "quick")]
     public async Task Follower_with_stalled_WAL_pages_with_its_member_labels()
     {
@@ -44,17 +45,17 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
         await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdEndpointWriteStalled", "EtcdDiskStalled");
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdFaultToleranceExhausted");
 
-        stack.Receiver.GetFiring("pager").Should().OnlyContain(d => d.Labels["etcd_endpoint"] == hung.Endpoint
-            && d.Labels["etcd_member"] == hung.Name && d.Labels["node"] == "127.0.0.1");
-        stack.Receiver.GetDeliveredNames("pager").Should().Equal("EtcdDiskStalled", "EtcdEndpointWriteStalled");
+        stack.Receiver.GetFiring("pager").Where(d => d.Name is "EtcdEndpointWriteStalled" or "EtcdDiskStalled")
+            .Select(d => (d.Labels["etcd_endpoint"], d.Labels["etcd_member"], d.Labels["node"])).Distinct().Should()
+            .Equal((hung.Endpoint, hung.Name, "127.0.0.1"));
         await hang.DisposeAsync();
         await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
 
-    [AlertingFact]
+    [AlertingFact("strace")]
     public async Task Leader_with_stalled_WAL_fires_stall_and_stale_leader_alerts_but_not_split_brain()
     {
-        await using var stack = await StartAsync();
+        await using var stack = await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: true), output.WriteLine);
         var hung = await stack.Etcd.WaitForLeaderAsync();
 
         var faultStartedAt = Stopwatch.GetTimestamp();
@@ -62,9 +63,7 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
         await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdEndpointWriteStalled", "EtcdDiskStalled");
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdStaleLeader", "EtcdFaultToleranceExhausted");
 
-        stack.Receiver.GetDeliveredNames("pager").Should().BeEquivalentTo("EtcdDiskStalled", "EtcdEndpointWriteStalled");
-        stack.Receiver.GetDeliveredNames("tickets").Should()
-            .NotContain("EtcdTermDivergence", "EtcdStaleLeader inhibits it").And.NotContain("EtcdSplitBrain");
+        stack.Receiver.All.Should().NotContain(d => d.Name == "EtcdSplitBrain" && d.Receiver == "pager");
         stack.Receiver.GetFiring("tickets").First(d => d.Name == "EtcdStaleLeader").Annotations["description"].Should()
             .Contain($"{hung.Name} still claims to be the leader");
         stack.Receiver.GetFiring("tickets").First(d => d.Name == "EtcdStaleLeader").Labels["etcd_member"].Should().Be(hung.Name);

@@ -16,7 +16,7 @@ public sealed class ExistingScrapeJobTests : IDisposable
 
     public void Dispose() => _rules.Delete(recursive: true);
 
-    [AlertingFact]
+    [EtcdFact("prometheus", "strace")]
     public async Task Each_member_counts_once_and_a_slow_disk_pages()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -17,7 +17,7 @@ public sealed class LongTermAlertingTests(ITestOutputHelper output)
 {
     private const int AccelerationFactor = 120;
 
-    [AlertingFact]
+    [AlertingFact(Requirements.Root, EtcdRelease.RootOnlyStatus)]
     public async Task Unmaintained_cluster_creates_a_ticket_for_each_problem()
     {
         string[] frequentSnapshotFlags = ["--snapshot-count", "50", "--experimental-snapshot-catchup-entries", "50"];
@@ -32,7 +32,7 @@ public sealed class LongTermAlertingTests(ITestOutputHelper output)
             etcd.Release.Etcdctl, ["--endpoints", leader.Endpoint, "watch", "--prefix", "bulk/"]);
         await outOfSpace.StopAsync();
         await BulkKeys.PutLargeAsync(leader, 10);
-        await Condition.EventuallyAsync(() => Task.FromResult(watcher.Output.Length > 0), TimeSpan.FromSeconds(20), "watch events arrive");
+        await Condition.EventuallyAsync(() => Task.FromResult(watcher.Output.Length > 0), TimeSpan.FromSeconds(60), "watch events arrive");
         await watcher.SignalAsync("STOP"); // Simulates a client that has stopped reading.
         await BulkKeys.PutLargeAsync(leader, 150);
 

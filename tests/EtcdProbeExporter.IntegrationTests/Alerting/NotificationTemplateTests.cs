@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 [Trait("Run", "quick")]
 public sealed class NotificationTemplateTests
 {
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task Alerts_without_a_diagnosis_show_their_summary_and_own_step()
     {
         var alert = CreateAlert("EtcdWalFsyncSlow", "Member m0 is slow. Do now: Reduce I/O.", diagnosis: "", step: "");
@@ -21,7 +21,7 @@ public sealed class NotificationTemplateTests
             "Do now: Reduce I/O.\n\n- EtcdWalFsyncSlow: Member m0 is slow.\n\nRunbook: etcd-probe-exporter runbook EtcdWalFsyncSlow"));
     }
 
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task Current_diagnosis_provides_the_title_and_the_step_and_an_unexplained_alert_adds_its_own()
     {
         var notifications = await NotifyAsync(
@@ -37,7 +37,7 @@ public sealed class NotificationTemplateTests
     }
 
     /// <summary>An alert keeps its last annotations during keep_firing_for.</summary>
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task New_page_after_a_recovery_does_not_repeat_the_old_diagnosis()
     {
         var notifications = await NotifyAsync(
@@ -51,7 +51,7 @@ public sealed class NotificationTemplateTests
         });
     }
 
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task Evidence_about_data_leads_even_if_a_newer_alert_has_a_diagnosis()
     {
         var violation = CreateAlert("EtcdConsistencyViolation", "Lost write. Do now: Back up.", diagnosis: "", step: "");
@@ -68,12 +68,12 @@ public sealed class NotificationTemplateTests
         });
     }
 
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task Slack_title_links_to_the_status_page() =>
         (await NotifyAsync(CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink.Should()
             .Be("http://x:10379/");
 
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task Alert_that_the_diagnosis_does_not_explain_keeps_its_own_title_and_step()
     {
         var notifications = await NotifyAsync(CreateAlert("EtcdCertificateExpiring", "Soon. Do now: Renew it.", "m1 is down.", step: ""));
@@ -85,7 +85,7 @@ public sealed class NotificationTemplateTests
         });
     }
 
-    [EtcdFact("prometheus-alertmanager")]
+    [ToolFact("prometheus-alertmanager")]
     public async Task Member_name_stays_text_in_each_format()
     {
         const string Name = "<!channel> &amp; {{ .X }}\r\nBcc: <b>";
@@ -127,7 +127,7 @@ public sealed class NotificationTemplateTests
         return await Condition.EventuallyAsync(
             () => Task.FromResult(inbox.Latest),
             latest => latest.Values.Count(notification => notification.Text.Split("\n- ").Length > alerts.Length) == 3,
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "every channel lists all alerts");
     }
 

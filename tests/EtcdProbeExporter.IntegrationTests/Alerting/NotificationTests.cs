@@ -11,11 +11,11 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// <summary>Follows a real fault to the Slack, PagerDuty and email notifications of the example configuration.</summary>
 public sealed class NotificationTests(ITestOutputHelper output)
 {
-    [AlertingFact]
+    [AlertingFact("strace")]
     public async Task Slow_disks_send_one_diagnosis_that_names_the_slowest()
     {
         await using var inbox = await NotificationInbox.StartAsync();
-        await using var stack = await StartAsync(new AlertingOptions { Inbox = inbox, ProbeTimeout = "9s" });
+        await using var stack = await StartAsync(new AlertingOptions { Inbox = inbox, ProbeTimeout = "9s" }, testsElections: false);
         var leader = await stack.Etcd.WaitForLeaderAsync();
         var slowest = await stack.Etcd.GetFollowerAsync();
 
@@ -32,7 +32,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
             "EtcdBackendCommitSlow");
     }
 
-    [AlertingFact]
+    [AlertingFact("strace")]
     public async Task Hung_leader_sends_one_diagnosis_that_names_its_disk()
     {
         await using var inbox = await NotificationInbox.StartAsync();
@@ -62,7 +62,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
         await Condition.EventuallyAsync(
             () => stack.Prometheus.QueryAsync("etcd_probe_endpoint_cause_info{cause='down'}"),
             down => down.Count == 1,
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "the first member is known to be down");
         await stack.Etcd.Members[1].KillAsync();
 
@@ -76,8 +76,8 @@ public sealed class NotificationTests(ITestOutputHelper output)
             "EtcdNoLeader");
     }
 
-    private async Task<AlertingStack> StartAsync(AlertingOptions options) =>
-        await AlertingStack.StartAsync(await EtcdCluster.StartAsync(), output.WriteLine, options);
+    private async Task<AlertingStack> StartAsync(AlertingOptions options, bool testsElections = true) =>
+        await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: testsElections), output.WriteLine, options);
 
     private async Task AssertNotifiedAsync(
         AlertingStack stack, NotificationInbox inbox, string diagnosis, string step, params string[] alerts)

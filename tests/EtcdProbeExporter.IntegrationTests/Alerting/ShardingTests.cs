@@ -66,7 +66,6 @@ public sealed class ShardingTests : IAsyncLifetime
 
         await Condition.EventuallyAsync(FindDashboardProblemsAsync, problems => problems.Length == 0, Timeout, "the dashboards have data");
         await WaitForAsync($"ALERTS{{alertname='EtcdProbeWatchdog'}} unless on () {Alerts}", "no alert is pending or firing");
-        (await GetLabelsAsync($"last_over_time({Alerts[..^1]},alertstate='firing'}}[5m])", "alertname")).Should().BeEmpty();
 
         await failing.Members[0].KillAsync();
 

@@ -25,7 +25,7 @@ public sealed class StackRoutingTests : IAsyncLifetime
     private RunningProcess? _alertmanager;
     private List<JsonNode> _rules = [];
 
-    [StackFact]
+    [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
     public async Task Documented_control_plane_installation_pages_while_alerts_of_other_workloads_fire()
     {
         var namespaceName = Regex.Matches(Page, @"(?m)^helm install .* -n (\S+)")[^1].Groups[1].Value;
@@ -35,7 +35,7 @@ public sealed class StackRoutingTests : IAsyncLifetime
         await SendAndWaitAsync(CreateAlert("EtcdQuorumLost"));
     }
 
-    [StackFact]
+    [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
     public async Task Route_from_the_installation_notes_pages_for_the_chart_in_a_shared_namespace()
     {
         var objects = Yaml.ParseDocuments(await RunHelmAsync("template", "kube-system"));
@@ -44,7 +44,7 @@ public sealed class StackRoutingTests : IAsyncLifetime
         await AssertPagesAsync();
     }
 
-    [StackFact]
+    [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
     public async Task Route_from_the_documentation_pages_for_the_kustomization()
     {
         var files = Directory.GetFiles(Path.Combine(Repository.Root, "deploy/kubernetes/operator"));
@@ -164,11 +164,4 @@ public sealed class StackRoutingTests : IAsyncLifetime
             _receiver.All.Any(d => d.Name == $"{alert["alertname"]}" && d.Labels["namespace"] == $"{alert["namespace"]}")),
         Deadline,
         $"{alert["alertname"]} is delivered");
-
-    /// <summary>A fact that needs helm and Alertmanager.</summary>
-    [AttributeUsage(AttributeTargets.Method)]
-    private sealed class StackFactAttribute : FactAttribute
-    {
-        public StackFactAttribute() => Skip = Tools.GetSkipReason(["prometheus-alertmanager"]) ?? new KubernetesFactAttribute().Skip;
-    }
 }

@@ -18,7 +18,7 @@ public sealed class CheckDiskTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [EtcdFact("strace")]
+    [ToolFact("strace")]
     public async Task Slow_disk_fails_the_check_and_its_latency_is_reported()
     {
         var delay = TimeSpan.FromMilliseconds(20);
@@ -38,7 +38,7 @@ public sealed class CheckDiskTests : IDisposable
         Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
-    [EtcdFact("strace")]
+    [ToolFact("strace")]
     public async Task Hung_disk_is_reported_while_the_write_is_still_blocked()
     {
         var (check, hang) = await StartAsync(HangDelay);
@@ -58,7 +58,7 @@ public sealed class CheckDiskTests : IDisposable
         Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
-    [EtcdFact("strace")]
+    [ToolFact("strace")]
     public async Task Interrupted_check_deletes_its_test_file()
     {
         var (check, slow) = await StartAsync(TimeSpan.FromMilliseconds(20));
@@ -66,7 +66,7 @@ public sealed class CheckDiskTests : IDisposable
         await using (slow)
         {
             await Condition.EventuallyAsync(
-                () => Task.FromResult(Directory.GetFiles(_directory).Length == 1), TimeSpan.FromSeconds(20), "the test file exists");
+                () => Task.FromResult(Directory.GetFiles(_directory).Length == 1), TimeSpan.FromSeconds(60), "the test file exists");
             await check.SignalAsync("INT");
             await check.WaitForExitAsync(TimeSpan.FromSeconds(20));
         }
@@ -76,14 +76,14 @@ public sealed class CheckDiskTests : IDisposable
         Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
-    [RootFact("mount")]
+    [ToolFact(Requirements.Root)]
     public async Task Nearly_full_disk_is_rejected()
     {
         await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", _directory]);
         await AssertRejectedAsync("the disk is nearly full (16 MiB free); 256 MiB must remain free");
     }
 
-    [RootFact("mount")]
+    [ToolFact(Requirements.Root)]
     public async Task Read_only_directory_is_rejected()
     {
         await RunningProcess.RunAsync("mount", ["--bind", _directory, _directory]);
@@ -116,7 +116,7 @@ public sealed class CheckDiskTests : IDisposable
             "sh", ["-c", "kill -STOP $$; exec \"$@\"", "sh", .. ExporterProcess.Command, "check-disk", _directory, .. arguments]);
         await Condition.EventuallyAsync(
             async () => (await File.ReadAllTextAsync($"/proc/{process.Id}/stat")).Contains(") T ", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(20),
+            TimeSpan.FromSeconds(60),
             "the shell has stopped");
         var delayed = await SyscallDelay.StartAsync(process.Id, "fdatasync", delay);
         await process.SignalAsync("CONT");

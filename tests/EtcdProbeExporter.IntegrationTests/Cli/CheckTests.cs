@@ -1,5 +1,4 @@
 using System.Text.Json;
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -67,30 +66,11 @@ public sealed class CheckTests
         await using var etcd = await EtcdCluster.StartAsync();
         var oldLeader = await etcd.WaitForLeaderAsync();
         await using var hang = await oldLeader.DelayWalFsyncAsync(TimeSpan.FromMinutes(5));
-        var others = string.Join(',', etcd.Members.Where(m => m != oldLeader).Select(m => m.Endpoint));
-        await Condition.EventuallyAsync(
-            async () =>
-            {
-                try
-                {
-                    return (await etcd.EtcdctlAsync(["--command-timeout=1s", "put", "a", "b"], others))
-                        .Contains("OK", StringComparison.Ordinal);
-                }
-                catch (InvalidOperationException)
-                {
-                    return false; // The election is still in progress.
-                }
-            },
-            TimeSpan.FromSeconds(20),
-            "the other members have elected a leader that commits");
+        var other = etcd.Members.First(m => m != oldLeader);
+        await etcd.WaitForEtcdctlAsync(["--command-timeout=1s", "put", "a", "b"], other); // This succeeds after the election.
 
-        string[] endpoints = useDiscovery ? ["--discover", "--endpoints", others.Split(',')[0]] : ["--endpoints", etcd.Endpoints];
-        var (code, output, _) = await Condition.EventuallyAsync(
-            () => ExporterProcess.RunAsync(["check", "-o", "json", .. endpoints, "--probe.timeout", "3s"]),
-            run => run.Output.Contains("\"verdict\": \"stale_leader\"", StringComparison.Ordinal)
-                && run.Output.Contains("\"writable\": true", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(60),
-            "a check runs between elections (a busy machine may cause another one)");
+        string[] endpoints = useDiscovery ? ["--discover", "--endpoints", other.Endpoint] : ["--endpoints", etcd.Endpoints];
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "-o", "json", .. endpoints, "--probe.timeout", "3s"]);
 
         code.Should().Be(1);
         using var json = JsonDocument.Parse(output);
@@ -109,7 +89,7 @@ public sealed class CheckTests
     [Trait("Run", "quick")]
     public async Task Two_killed_members_are_reported_as_quorum_loss()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         var survivor = await etcd.WaitForLeaderAsync();
         foreach (var member in etcd.Members.Where(m => m != survivor))
         {

@@ -8,13 +8,13 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 [Trait("Run", "quick")]
 public sealed class CommandLineTests
 {
-    [EtcdFact]
+    [ToolFact]
     public async Task Invalid_flag_error_includes_the_flag_and_its_value()
     {
         await AssertRejectedAsync(["--probe.interval", "5"], null, "--probe.interval", "\"5\"");
     }
 
-    [EtcdFact]
+    [ToolFact]
     public async Task Invalid_environment_variable_error_includes_its_name_and_value()
     {
         await AssertRejectedAsync(
@@ -22,7 +22,7 @@ public sealed class CommandLineTests
             "\"perhaps\"");
     }
 
-    [EtcdFact]
+    [ToolFact]
     public async Task Invalid_config_file_reports_all_errors_at_once()
     {
         await using var file = new ConfigurationFile("""
@@ -35,7 +35,7 @@ public sealed class CommandLineTests
         await AssertRejectedAsync(["--config.file", file.Path], null, "99999", "intervall", "interval", "key_prefix", "/registry/x");
     }
 
-    [EtcdFact]
+    [ToolFact]
     public async Task Version_help_and_check_config_with_a_valid_config_exit_with_0()
     {
         foreach (var arguments in new string[][] { ["--version"], ["--help"], ["check-config", "--endpoints", "10.0.0.1:2379"] })
@@ -47,7 +47,7 @@ public sealed class CommandLineTests
         }
     }
 
-    [EtcdFact]
+    [ToolFact]
     public async Task Healthcheck_requires_a_running_exporter_but_not_etcd()
     {
         var exporter = await ExporterProcess.StartAsync(

@@ -12,10 +12,10 @@ public sealed class IncidentReportTests
     [EtcdFact("strace")]
     public async Task Hung_leader_disk_is_reported_with_one_cause_and_one_duration()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var hung = await etcd.WaitForLeaderAsync();
 
         await using (await hung.DelayWalFsyncAsync(TimeSpan.FromMinutes(5)))

@@ -9,16 +9,18 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 public sealed class RuleThresholdTests
 {
     [EtcdFact("strace")]
-    public async Task Check_accepts_a_40_ms_fsync_only_with_the_slow_disk_profile()
+    public async Task Check_accepts_a_40_ms_fsync_only_with_higher_thresholds()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
         await using var delay = await etcd.Members[0].DelayWalFsyncAsync(TimeSpan.FromMilliseconds(40));
+        await using var values = new ConfigurationFile(
+            "{ EtcdWalFsyncSlow.ticket: 4s, EtcdWalFsyncSlow.page: 8s, EtcdBackendCommitSlow.ticket: 4s, EtcdBackendCommitSlow.page: 8s }");
 
         var strict = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
-        var tolerant = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--rules.profile", "slow-disk"]);
+        var tolerant = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--rules.values", values.Path]);
 
-        strict.ExitCode.Should().Be(1, strict.Output);
-        tolerant.ExitCode.Should().Be(0, tolerant.Output);
+        strict.Output.Should().Contain("WAL fsync is slow");
+        tolerant.Output.Should().Contain(etcd.Endpoints, tolerant.Errors).And.NotContain("WAL fsync is slow");
     }
 
     [EtcdFact]
@@ -33,7 +35,7 @@ public sealed class RuleThresholdTests
 
         await File.WriteAllTextAsync(values.Path, "EtcdDatabaseQuotaLow.ticket: 90%");
 
-        await Condition.EventuallyAsync(async () => !await ReportsLowQuotaAsync(), TimeSpan.FromSeconds(40), "the finding is gone");
+        await Condition.EventuallyAsync(async () => !await ReportsLowQuotaAsync(), TimeSpan.FromSeconds(60), "the finding is gone");
 
         async Task<bool> ReportsLowQuotaAsync() =>
             (await exporter.GetFindingsAsync()).Any(finding => finding.Contains("EtcdDatabaseQuotaLow", StringComparison.Ordinal));

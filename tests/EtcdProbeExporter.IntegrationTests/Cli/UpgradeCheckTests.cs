@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 public sealed class UpgradeCheckTests
 {
     /// <summary>Debian's 3.5 releases are too old to upgrade directly to 3.6, but they can be upgraded to a later 3.5 release.</summary>
-    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    [ToolFact("3.5", EtcdRelease.RootOnlyStatus)]
     public async Task Old_3_5_patch_release_blocks_an_upgrade_to_3_6_and_a_patch_upgrade_is_ready()
     {
         await using var oldPatchCluster = await EtcdCluster.StartAsync(release: "3.5");
@@ -29,14 +29,14 @@ public sealed class UpgradeCheckTests
         upgrade.GetProperty("order").EnumerateArray().Select(m => m.GetString()).Should().HaveCount(3).And.EndWith(leader.Name);
     }
 
-    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    [ToolFact(EtcdRelease.RootOnlyStatus)]
     public async Task Learner_and_alarm_block_the_upgrade()
     {
         await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
         await using var learner = await etcd.AddLearnerAsync();
         await Condition.EventuallyAsync(
             async () => !(await etcd.EtcdctlAsync(["member", "list"])).Contains("unstarted", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "the learner has started");
         var alarmedMemberId = await EtcdCluster.GetMemberIdAsync(etcd.Members[1]);
         await AlarmTests.RaiseAlarmAsync(etcd, "NOSPACE", ulong.Parse(alarmedMemberId!, CultureInfo.InvariantCulture));
@@ -50,7 +50,7 @@ public sealed class UpgradeCheckTests
         blockers[1].Should().StartWith("m3 is still a learner");
     }
 
-    [EtcdFact]
+    [ToolFact("3.5")]
     [Trait("Run", "quick")]
     public async Task Invalid_upgrade_target_is_rejected_with_the_valid_targets()
     {

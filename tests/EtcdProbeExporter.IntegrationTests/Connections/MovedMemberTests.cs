@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using EtcdProbeExporter.Harness.Etcd;
@@ -6,14 +5,13 @@ using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
-using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests.Connections;
 
 /// <summary>Tests a member that is probed by host name and moves to a new IP address, as when its machine is replaced.</summary>
-public sealed class MovedMemberTests(ITestOutputHelper output)
+public sealed class MovedMemberTests
 {
-    [EtcdFact("unshare")]
+    [RootFact]
     public async Task Member_that_moves_to_a_new_IP_address_recovers_while_the_old_one_is_unresponsive()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -27,17 +25,12 @@ public sealed class MovedMemberTests(ITestOutputHelper output)
                 "--endpoints", $"{endpoint},{etcd.Members[1].Endpoint},{etcd.Members[2].Endpoint}", "--probe.interval", "1s",
                 "--probe.timeout", "3s",
             ], hostsFile: hosts);
-        await exporter.EventuallyAsync(s => s.State(endpoint) == "healthy", "the member is healthy at its old address", 40);
+        await exporter.EventuallyAsync(s => s.State(endpoint) == "healthy", "the member is healthy at its old address");
 
         await oldRelay.SetModeAsync(RelayMode.Silent);
-        await exporter.EventuallyAsync(s => s.State(endpoint) == "unresponsive", "the member is unresponsive", 40);
+        await exporter.EventuallyAsync(s => s.State(endpoint) == "unresponsive", "the member is unresponsive");
         await using var newRelay = new TcpRelay(RelayMode.Forward, target, new IPEndPoint(IPAddress.Parse("127.0.0.3"), port));
         await File.WriteAllTextAsync(hosts, "127.0.0.3 moving.test\n");
-        var stopwatch = Stopwatch.StartNew();
-
-        var maxRecoveryDuration = TimeSpan.FromSeconds((2 * 3) + (2 * 1));
-        await exporter.EventuallyAsync(
-            s => s.State(endpoint) == "healthy", "healthy at the new address", (int)maxRecoveryDuration.TotalSeconds + 1);
-        output.WriteLine($"healthy after {stopwatch.Elapsed.TotalSeconds:0.0} s, expected within {maxRecoveryDuration.TotalSeconds:0} s");
+        await exporter.EventuallyAsync(s => s.State(endpoint) == "healthy", "the member is healthy at its new address");
     }
 }

@@ -64,8 +64,7 @@ public sealed class SecretRotationTests
         await exporter.EventuallyAsync(s =>
                 s.Text.Value("etcd_probe_exporter_client_certificate_not_after_timestamp_seconds") > DateTimeOffset.UtcNow.AddDays(10.5)
                 .ToUnixTimeSeconds(),
-            "connections use the new pair",
-            30);
+            "connections use the new pair");
 
         foreach (var broken in new[] { "", ca[..(ca.Length / 2)] })
         {
@@ -81,7 +80,7 @@ public sealed class SecretRotationTests
         File.Copy(otherAuthority.CaFile, caFile, overwrite: true);
         await Condition.EventuallyAsync(
             () => Task.FromResult(exporter.Log.Contains("new connection failed validation", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "a new connection fails validation");
         File.WriteAllText(caFile, ca);
 
@@ -119,7 +118,7 @@ public sealed class SecretRotationTests
     private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd, string detail = "") =>
         exporter.EventuallyAsync(s =>
             s.Text.Samples("etcd_probe_endpoint_configured").Count() == etcd.Members.Count
-            && etcd.Members.All(m => s.State(m) == "healthy"), $"all members are healthy {detail}", 40);
+            && etcd.Members.All(m => s.State(m) == "healthy"), $"all members are healthy {detail}");
 
     private static Task WaitUntilStatusContainsAsync(ExporterProcess exporter, string text) => WaitForStatusTextAsync(exporter, text, true);
 
@@ -131,7 +130,7 @@ public sealed class SecretRotationTests
             using var response = await exporter.GetAsync("/api/v1/status");
             return (await response.Content.ReadAsStringAsync()).Contains(text, StringComparison.Ordinal) == isExpected;
         },
-        TimeSpan.FromSeconds(30),
+        TimeSpan.FromSeconds(60),
         $"the status {(isExpected ? "contains" : "no longer contains")}: {text}");
 
     private static async Task AssertCleanShutdownAsync(ExporterProcess exporter)

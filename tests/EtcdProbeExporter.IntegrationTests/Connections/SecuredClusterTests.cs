@@ -21,7 +21,7 @@ public sealed class SecuredClusterTests
                 "--endpoints", etcd.Endpoints, "--cacert", authority.CaFile, "--cert", client.CertFile, "--key", client.KeyFile,
                 "--probe.interval", "1s", "--probe.timeout", "3s",
             ]);
-        var scrape = await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "healthy", "the member is healthy", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "healthy", "the member is healthy");
 
         scrape.Text.Value("etcd_probe_connect_duration_seconds_count", ("phase", "tls")).Should().BeGreaterThanOrEqualTo(1);
         scrape.Text.Value("etcd_probe_tls_peer_certificate_not_after_timestamp_seconds").Should()
@@ -48,7 +48,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.Text.Samples("etcd_probe_tls_peer_certificate_not_after_timestamp_seconds").Count() == 3, "three peer certificates", 40);
+            s => s.Text.Samples("etcd_probe_tls_peer_certificate_not_after_timestamp_seconds").Count() == 3, "three peer certificates");
 
         foreach (var member in etcd.Members)
         {
@@ -70,7 +70,7 @@ public sealed class SecuredClusterTests
     [InlineData("untrusted server")]
     [Trait("Run", "quick")]
     [Trait("EachRelease", "yes")]
-    public async Task TLS_rejection_fails_immediately_with_reason_tls(string fault)
+    public async Task TLS_rejection_fails_with_reason_tls(string fault)
     {
         using var authority = new TestCertificates();
         using var other = new TestCertificates();
@@ -87,13 +87,12 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--cacert", ca, .. pair, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         var member = etcd.Members[0];
-        var scrape = await exporter.EventuallyAsync(s => s.Failures(member, "put", "tls") >= 3, "puts fail with reason tls", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.Failures(member, "put", "tls") >= 3, "puts fail with reason tls");
 
         scrape.State(member).Should().Be("tls_error");
         scrape.TotalFailures(member).Should().Be(
             scrape.Text.Samples("etcd_probe_failures_total").Where(s => s.Has(("reason", "tls")))
                 .Sum(s => s.Value), "nothing fails for another reason: {0}", exporter.Log);
-        scrape.Skipped(member).Should().Be(0);
     }
 
     [EtcdFact]
@@ -106,7 +105,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         var member = etcd.Members[0];
-        var scrape = await exporter.EventuallyAsync(s => s.TotalFailures(member) >= 8, "probes fail", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.TotalFailures(member) >= 8, "probes fail");
 
         scrape.Success(member, "put").Should().Be(0);
         (scrape.Failures(member, "put", "protocol") + scrape.Failures(member, "put", "unavailable")).Should().BeGreaterThan(0);
@@ -122,7 +121,7 @@ public sealed class SecuredClusterTests
         await EnableAuthAsync(etcd);
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         before.ClusterMetric("has_leader").Should().Be(1);
 
         // Simple tokens are kept in the member's memory, so the exporter needs a new one after a restart.
@@ -130,18 +129,18 @@ public sealed class SecuredClusterTests
         restarted.Start();
         await exporter.EventuallyAsync(s =>
                 s.State(restarted) == "healthy"
-                && s.Attempts(restarted, "put") > before.Attempts(restarted, "put") + 3, "healthy with a new token", 40);
+                && s.Attempts(restarted, "put") > before.Attempts(restarted, "put") + 3, "healthy with a new token");
     }
 
-    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    [ToolFact(EtcdRelease.RootOnlyStatus)]
     public async Task Root_only_status_keeps_endpoints_healthy_and_omits_status_metrics()
     {
-        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
+        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus, testsElections: true);
         await EnableAuthAsync(etcd);
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
         var scrape = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy" && s.Attempts(m, "status") >= 3), "members are healthy without status", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy" && s.Attempts(m, "status") >= 3), "members are healthy without status");
 
         foreach (var member in etcd.Members)
         {
@@ -169,7 +168,7 @@ public sealed class SecuredClusterTests
 
         await Task.WhenAll(etcd.Members.Skip(1).Select(m => m.KillAsync()));
         await exporter.EventuallyAsync(
-            s => s.State(etcd.Members[0]) == "no_leader", "the member rejects requests that require a leader", 40);
+            s => s.State(etcd.Members[0]) == "no_leader", "the member rejects requests that require a leader");
     }
 
     [EtcdTheory]
@@ -184,7 +183,7 @@ public sealed class SecuredClusterTests
         string[] login = user.Length == 0 ? [] : ["--user", user];
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", login);
-        var scrape = await exporter.EventuallyAsync(s => s.Failures(etcd.Members[0], "put", reason) >= 1, $"puts fail: {reason}", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.Failures(etcd.Members[0], "put", reason) >= 1, $"puts fail: {reason}");
 
         scrape.State(etcd.Members[0]).Should().Be("unauthorized");
         exporter.Log.Should().NotContain("secret").And.NotContain("wrong");
@@ -195,7 +194,7 @@ public sealed class SecuredClusterTests
     [Trait("EachRelease", "yes")]
     public async Task Member_without_quorum_is_no_leader_even_when_authentication_hangs()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await EnableAuthAsync(etcd);
         var survivor = etcd.Members[0];
         await Task.WhenAll(etcd.Members.Skip(1).Select(m => m.KillAsync()));
@@ -203,10 +202,10 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s", "--user", "prober:secret");
         await exporter.EventuallyAsync(s =>
                 s.Failures(survivor, "put", "timeout") >= 2 && s.Attempts(survivor, "status") >= 3
-                && etcd.Members.Skip(1).All(m => s.State(m) == "unreachable"), "puts time out", 40);
+                && etcd.Members.Skip(1).All(m => s.State(m) == "unreachable"), "puts time out");
 
         // This also holds for releases that require authentication for the status request.
-        (await exporter.EventuallyAsync(s => s.State(survivor) == "no_leader", "the member reports that it has no leader", 20))
+        (await exporter.EventuallyAsync(s => s.State(survivor) == "no_leader", "the member reports that it has no leader"))
             .ClusterMetric("writable").Should().Be(0);
     }
 

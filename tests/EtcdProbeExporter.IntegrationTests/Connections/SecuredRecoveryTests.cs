@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -21,7 +20,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     [Trait("EachRelease", "yes")]
     public Task Exporter_recovers_after_a_restore(string auth) => AssertRestoreAsync(auth, release: null, revisionBump: 0);
 
-    [EtcdTheory(EtcdRelease.RootOnlyStatus)]
+    [ToolTheory(EtcdRelease.RootOnlyStatus)]
     [InlineData("simple", 0)]
     [InlineData("jwt", 1_000_000_000)]
     [InlineData("certificate", 0)]
@@ -41,41 +40,23 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
 
         await using (await member.DelayWalFsyncAsync(TimeSpan.FromMinutes(1)))
         {
-            var stalled = await exporter.EventuallyAsync(s => s.State(member) == "write_stalled", "the member is stalled", 40);
+            var stalled = await exporter.EventuallyAsync(s => s.State(member) == "write_stalled", "the member is stalled");
             var later = await exporter.EventuallyAsync(
-                s => s.Failures(member, "get", "timeout") >= stalled.Failures(member, "get", "timeout") + 4, "more reads time out", 40);
+                s => s.Failures(member, "get", "timeout") >= stalled.Failures(member, "get", "timeout") + 4, "more reads time out");
             (later.State(member), later.Success(member, "get_local")).Should().Be(("write_stalled", 1), exporter.Log);
         }
 
-        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the stall", 40);
+        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the stall");
         await member.FreezeAsync();
-        await exporter.EventuallyAsync(s => s.State(member) == "unresponsive", "the frozen member is unresponsive", 40);
+        await exporter.EventuallyAsync(s => s.State(member) == "unresponsive", "the frozen member is unresponsive");
         await member.ThawAsync();
-        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the member resumes", 40);
+        await exporter.EventuallyAsync(s => s.Success(member, "put") == 1, "writes succeed after the member resumes");
     }
 
     public void Dispose() => _authority.Dispose();
 
     private static Task<Scrape> AllHealthyAsync(EtcdCluster etcd, ExporterProcess exporter) =>
-        exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
-
-    private static async Task EtcdctlEventuallyAsync(
-        EtcdCluster etcd, EtcdMember member, string[] arguments) => await Condition.EventuallyAsync(
-        async () =>
-        {
-            try
-            {
-                await etcd.EtcdctlAsync(arguments, member.Endpoint);
-                return null;
-            }
-            catch (InvalidOperationException e)
-            {
-                return (string?)e.Message;
-            }
-        },
-        error => error is null,
-        TimeSpan.FromSeconds(40),
-        $"etcdctl works on {member.Name}");
+        exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
     private async Task AssertRestoreAsync(string auth, string? release, long revisionBump)
     {
@@ -87,7 +68,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
         await using (var writer = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "100ms", "--probe.timeout", "1s", .. prober]))
         {
-            await writer.EventuallyAsync(s => etcd.Members.Sum(m => s.Attempts(m, "put")) >= 100, "writes follow the snapshot", 40);
+            await writer.EventuallyAsync(s => etcd.Members.Sum(m => s.Attempts(m, "put")) >= 100, "writes follow the snapshot");
         }
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", prober);
@@ -104,16 +85,14 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
             member.Start();
         }
 
-        await Task.WhenAll(etcd.Members.Select(m => EtcdctlEventuallyAsync(etcd, m, [.. prober, "put", "/etcd-probe/new-client", "1"])));
+        await Task.WhenAll(etcd.Members.Select(m => etcd.WaitForEtcdctlAsync([.. prober, "put", "/etcd-probe/new-client", "1"], m)));
         var available = await exporter.ScrapeAsync();
         var recovered = await exporter.EventuallyAsync(
             s => s.ClusterMetric("writable") == 1 && etcd.Members.All(m => s.Success(m, "put") == 1 && s.Success(m, "get") == 1),
-            "probes succeed again",
-            30);
+            "probes succeed again");
         var after = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "healthy" && s.Attempts(m, "get") >= recovered.Attempts(m, "get") + 3),
-            "reads have run after the restore",
-            40);
+            "reads have run after the restore");
 
         output.WriteLine(exporter.Log);
         etcd.Members.Should().OnlyContain(
@@ -128,28 +107,18 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     {
         var usesCertificates = auth == "certificate";
         var etcd = await EtcdCluster.StartAsync(
-            3, ["--bcrypt-cost", "4", .. GetServerArguments(auth)], usesCertificates ? "https" : "http", release);
+            3, ["--bcrypt-cost", "4", .. GetServerArguments(auth)], usesCertificates ? "https" : "http", release, testsElections: true);
         try
         {
             var root = usesCertificates ? GetCertificateArguments("root") : [];
-            foreach (var command in new string[][]
-            {
-                ["user", "add", "root:secret"],
-                ["role", "add", "root"],
-                ["user", "grant-role", "root", "root"],
-                ["role", "add", "probe"],
-                ["role", "grant-permission", "probe", "--prefix=true", "readwrite", "/etcd-probe/"],
-                ["user", "add", "prober:secret"],
-                ["user", "grant-role", "prober", "probe"],
-                ["auth", "enable"],
-            })
+            foreach (var command in ProbeUser.SetupCommands)
             {
                 await etcd.EtcdctlAsync([.. root, .. command], etcd.Members[0].Endpoint);
             }
 
             return usesCertificates
                 ? (etcd, root, GetCertificateArguments("prober"))
-                : (etcd, ["--user", "root:secret"], ["--user", "prober:secret"]);
+                : (etcd, ["--user", "root:root"], ["--user", "prober:secret"]);
         }
         catch
         {

@@ -39,14 +39,14 @@ public sealed class UnixSocketTests : IDisposable
         await Condition.EventuallyAsync(
             () => Task.FromResult(etcd.Errors),
             log => log.Contains("serving client traffic", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "the member serves clients");
         var label = $"unix://{directory}/{FileName}";
         string[] flags = ["--endpoints", $"{scheme}://{directory}/{FileName}", "--discover", .. clientTls];
 
         await using var exporter = await ExporterProcess.StartAsync([.. flags, "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
-        await exporter.EventuallyAsync(s => s.State(label) == "healthy" && s.ClusterMetric("writable") == 1, "the member is healthy", 40);
+        await exporter.EventuallyAsync(s => s.State(label) == "healthy" && s.ClusterMetric("writable") == 1, "the member is healthy");
         (await exporter.GetPageAsync("/sd/etcd")).Should().Contain($"\"__param_endpoint\":\"{label}\"");
         using (var metrics = await exporter.GetAsync($"/etcd/metrics?cluster=default&endpoint={label}"))
         {
@@ -59,11 +59,11 @@ public sealed class UnixSocketTests : IDisposable
 
         await etcd.SignalAsync("TERM");
 
-        await exporter.EventuallyAsync(s => s.State(label) == "unreachable", "the member is unreachable", 40);
+        await exporter.EventuallyAsync(s => s.State(label) == "unreachable", "the member is unreachable");
         await Condition.EventuallyAsync(
             exporter.GetFindingsAsync,
             findings => findings.Any(finding => finding.Contains("No such file or directory", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "a finding reports the missing socket");
     }
 }

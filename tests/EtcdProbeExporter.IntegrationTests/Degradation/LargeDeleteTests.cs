@@ -19,11 +19,10 @@ public sealed class LargeDeleteTests
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         await WaitUntilHealthyAsync(exporter, etcd);
         await using var recorder = ScrapeRecorder.Start(exporter);
-        var term = await etcd.GetTermAsync();
 
         var delete = BulkKeys.DeleteAsync(await etcd.WaitForLeaderAsync());
         var during = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "apply_stalled"), "all members are apply_stalled", 40);
+            s => etcd.Members.All(m => s.State(m) == "apply_stalled"), "all members are apply_stalled");
         var findings = await exporter.GetFindingsAsync();
 
         during.ClusterMetric("failure_tolerance").Should().Be(1);
@@ -36,11 +35,9 @@ public sealed class LargeDeleteTests
         await delete;
         await WaitUntilHealthyAsync(exporter, etcd);
 
-        // The load can delay etcd's heartbeats and cause an election. Allow the states of an election only if etcd's term changed.
-        string[] electionStates = await etcd.GetTermAsync() == term ? [] : ["no_leader", "write_stalled"];
         foreach (var member in etcd.Members)
         {
-            recorder.GetStates(member).Should().BeSubsetOf(["healthy", "slow", "apply_stalled", .. electionStates]);
+            recorder.GetStates(member).Should().BeSubsetOf(["healthy", "slow", "apply_stalled"]);
         }
     }
 

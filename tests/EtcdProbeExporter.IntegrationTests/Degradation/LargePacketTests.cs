@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Degradation;
@@ -10,40 +11,37 @@ public sealed class LargePacketTests
     [RootFact("ip", "nft")]
     public async Task Dropped_large_packets_are_detected_while_small_probes_succeed()
     {
-        await using var etcd = await NamespacedCluster.StartAsync();
-        var follower = (await etcd.WaitForLeaderAsync() + 1) % 3;
-        await etcd.DropLargePacketsAsync(follower);
+        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);
+        var follower = await etcd.GetFollowerAsync();
+        await DropLargePacketsAsync(follower, "in", "out");
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
 
-        double? GetLargeValuesLost(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_large_values_lost")
-            .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Value;
         var during = await exporter.EventuallyAsync(
-            s => Enumerable.Range(0, 3).All(i => GetLargeValuesLost(s, i) == (i == follower ? 1 : 0)),
-            "large values fail only on that path", 60);
+            s => etcd.Members.All(m => GetLargeValuesLost(s, m) == (m == follower ? 1 : 0)),
+            "large values fail only on that path");
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
         (await exporter.GetFindingsAsync()).Should().ContainSingle(f => !f.StartsWith("info ", StringComparison.Ordinal)).Which.Should()
-            .StartWith($"warning EtcdLargePacketsLost: 4 KiB values fail to reach or return from {etcd.Endpoints[follower]}");
+            .StartWith($"warning EtcdLargePacketsLost: 4 KiB values fail to reach or return from {follower.Endpoint}");
 
-        await etcd.ClearPacketFiltersAsync(follower);
-        await exporter.EventuallyAsync(s => GetLargeValuesLost(s, follower) == 0, "large values succeed again", 60);
+        await NamespaceNetwork.RestoreAsync(follower.Namespace!);
+        await exporter.EventuallyAsync(s => GetLargeValuesLost(s, follower) == 0, "large values succeed again");
     }
 
     [RootFact("ip", "nft")]
     public async Task Large_packets_dropped_in_one_direction_are_detected()
     {
-        await using var etcd = await NamespacedCluster.StartAsync();
-        await etcd.DropLargePacketsAsync(0, inbound: true);
-        await etcd.DropLargePacketsAsync(1, inbound: false);
+        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);
+        await DropLargePacketsAsync(etcd.Members[0], "in");
+        await DropLargePacketsAsync(etcd.Members[1], "out");
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "500ms", "--probe.timeout", "2s"]);
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
 
         await exporter.EventuallyAsync(
-            s => etcd.Endpoints.Select(e => s.Text.Value("etcd_probe_endpoint_large_values_lost", ("etcd_endpoint", e)))
-                .SequenceEqual([1, 1, 0]),
-            "large values fail on the two faulty paths", 60);
+            s => etcd.Members.Select(m => GetLargeValuesLost(s, m)).SequenceEqual([1, 1, 0]),
+            "large values fail on the two faulty paths");
     }
 
     [EtcdFact("strace")]
@@ -62,6 +60,12 @@ public sealed class LargePacketTests
                 s.Text.Samples("etcd_probe_endpoint_large_values_lost").Should().NotContain(sample => sample.Value == 1);
                 return s.Failures(slow, "put", "timeout") >= 4;
             },
-            "several puts have timed out", 40);
+            "several puts have timed out");
     }
+
+    private static Task DropLargePacketsAsync(EtcdMember member, params string[] directions) =>
+        NamespaceNetwork.DropAsync(member.Namespace!, "client0", directions, "meta length > 1000");
+
+    private static double? GetLargeValuesLost(Scrape scrape, EtcdMember member) =>
+        scrape.Text.Value("etcd_probe_endpoint_large_values_lost", ("etcd_endpoint", member.Endpoint));
 }

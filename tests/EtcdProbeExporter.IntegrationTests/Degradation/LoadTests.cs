@@ -22,7 +22,7 @@ public sealed class LoadTests(ITestOutputHelper output)
 
         // On two CPUs, a write can take five seconds under this load. A write that exceeds the timeout would count as stalled.
         await using var exporter = await ExporterProcess.StartAsync(etcd, "10s");
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         await using var recorder = ScrapeRecorder.Start(exporter);
         var states = etcd.Members.ToDictionary(m => m.Endpoint, _ => new List<string>());
 
@@ -53,7 +53,7 @@ public sealed class LoadTests(ITestOutputHelper output)
 
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         after.Violations.Should().Be(0);
     }
 }

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Faults;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Degradation;
@@ -41,18 +42,18 @@ public sealed class NetworkOrDiskLatencyTests
     [RootFact("ip", "nft")]
     public async Task Peer_packet_loss_is_not_misclassified_as_a_slow_disk()
     {
-        await using var etcd = await NamespacedCluster.StartAsync();
-        var follower = (await etcd.WaitForLeaderAsync() + 1) % 3;
-        await using var exporter = await StartAsync(string.Join(',', etcd.Endpoints), "500ms");
+        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);
+        var follower = await etcd.GetFollowerAsync();
+        await using var exporter = await StartAsync(etcd.Endpoints, "500ms");
 
-        await etcd.DropPeerPacketsAsync(follower, percent: 20);
+        await NamespaceNetwork.DropAsync(follower.Namespace!, "peer0", ["in", "out"], "numgen random mod 100 < 20");
 
         var step = await Condition.EventuallyAsync(
             () => GetFirstStepAsync(exporter),
             firstStep => $"{firstStep?["cause"]}" == "slow_peer_link" && firstStep!["endpoint"] is not null,
             TimeSpan.FromSeconds(120),
             "a member's peer link is the cause");
-        $"{step!["verb"]} {step["endpoint"]}".Should().Be($"look {etcd.Endpoints[follower]}");
+        $"{step!["verb"]} {step["endpoint"]}".Should().Be($"look {follower.Endpoint}");
     }
 
     private static async Task<JsonNode?> GetFirstStepAsync(ExporterProcess exporter)

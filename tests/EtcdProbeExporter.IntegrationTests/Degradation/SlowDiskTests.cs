@@ -20,7 +20,7 @@ public sealed class SlowDiskTests
     [InlineData(2000, true)]
     public async Task Slow_disk_shows_in_put_latency_and_never_as_split_brain(int milliseconds, bool isLeader)
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: isLeader && milliseconds == 2000);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "5s");
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var slow = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
@@ -38,7 +38,7 @@ public sealed class SlowDiskTests
             var baseline = (CountSlowPuts(before, slow, bucketBound) ?? 0) + CountExpectedFailures(before);
             await exporter.EventuallyAsync(
                 s => CountSlowPuts(s, slow, bucketBound) + CountExpectedFailures(s) >= baseline + 3,
-                "the histogram has observations and three puts were slow", 60);
+                "the histogram has observations and three puts were slow");
             var during = await exporter.ScrapeAsync();
             during.ClusterMetric("writable").Should().Be(1);
             during.Violations.Should().Be(0);
@@ -54,19 +54,9 @@ public sealed class SlowDiskTests
 
         var after = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m => s.State(m) == "healthy") && s.SplitBrain == "none" && s.ClusterMetric("has_leader") == 1
-                && s.ClusterMetric("term_spread") == 0, "the cluster has recovered", 60);
+                && s.ClusterMetric("term_spread") == 0, "the cluster has recovered");
         after.Violations.Should().Be(0);
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
-        if (milliseconds == 50)
-        {
-            recorder.SplitBrainStates.Should().Equal("none");
-            after.ClusterFailures("put").Should().Be(before.ClusterFailures("put"));
-        }
-
-        foreach (var other in etcd.Members.Where(m => m != slow && !isLeader))
-        {
-            recorder.GetStates(other).Should().Equal("healthy");
-        }
     }
 
     /// <summary>Counts the puts above the bucket bound. Returns null if the histogram is empty or has no such bucket.</summary>

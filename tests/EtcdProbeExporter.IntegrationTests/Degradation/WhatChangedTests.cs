@@ -41,7 +41,7 @@ public sealed class WhatChangedTests
                 return string.Join(' ', Signals.Series.Where(s => IsInRelease(s) && !metrics.Contains($"\n{s}", StringComparison.Ordinal)));
             },
             missing => missing.Length == 0,
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "no series is missing");
 
         static bool IsInRelease(string series) => !EtcdRelease.IsOlderThan(

@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the defaults that depend on etcd.distribution, and that explicit values take precedence over them.</summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartDistributionTests
 {

@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the inhibition rules after the Prometheus Operator has restricted them to the AlertmanagerConfig's namespace.</summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartInhibitionTests
 {

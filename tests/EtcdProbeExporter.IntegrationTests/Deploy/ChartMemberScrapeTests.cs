@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks how the chart scrapes etcd's own metrics on a cluster without the ScrapeConfig CRD.</summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartMemberScrapeTests
 {

@@ -1,8 +1,9 @@
+using EtcdProbeExporter.IntegrationTests.Support;
+
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the names of the chart's resources, and its use as a subchart.</summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartNameTests
 {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
@@ -9,7 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Deploy;
 /// The chart applies rule settings in its own templates, so its output is compared with that of the <c>rules</c> subcommand.
 /// </summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartRuleSettingsTests
 {

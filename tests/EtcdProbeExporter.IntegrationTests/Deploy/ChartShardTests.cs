@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>Checks the StatefulSet that the chart creates for more than one shard.</summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartShardTests
 {

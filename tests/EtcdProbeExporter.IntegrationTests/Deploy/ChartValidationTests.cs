@@ -1,8 +1,9 @@
+using EtcdProbeExporter.IntegrationTests.Support;
+
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>A mistake in the values must fail <c>helm install</c>, instead of being ignored or crashing the next pod that starts.</summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ChartValidationTests
 {

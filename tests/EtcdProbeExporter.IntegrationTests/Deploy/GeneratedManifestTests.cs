@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Generator;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 

@@ -15,7 +15,7 @@ internal static class Helm
     private static readonly string? Binary = File.Exists(InstalledPath) ? InstalledPath : Tools.Find("helm");
 
     /// <summary>The reason to skip tests that need helm, or null if helm is available.</summary>
-    public static string? SkipReason => Binary is null ? "needs helm: run ./eng/install-test-tools.sh" : null;
+    public static string? SkipReason => Binary is null ? "needs helm" : null;
 
     /// <summary>Returns the objects that an installation creates.</summary>
     /// <param name="namespaceName">The namespace of the release.</param>

@@ -28,7 +28,7 @@ internal static class Kubectl
     {
         if (Binary is null)
         {
-            return "needs kubectl: run ./eng/install-test-tools.sh";
+            return "needs kubectl";
         }
 
         var version = JsonNode.Parse(Run("version", "--client", "-o", "json"))!["clientVersion"]!["minor"]!.GetValue<string>();

@@ -1,7 +1,6 @@
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class ManifestSchemaTests
 {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
@@ -6,7 +7,6 @@ namespace EtcdProbeExporter.IntegrationTests.Deploy;
 /// Catches silent errors in the overlays. Kubernetes accepts objects with dangling references, and Prometheus then scrapes nothing.
 /// </summary>
 [Collection(ManifestTests.Name)]
-[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class OverlayTests
 {

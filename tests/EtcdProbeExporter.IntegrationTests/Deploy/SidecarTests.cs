@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 

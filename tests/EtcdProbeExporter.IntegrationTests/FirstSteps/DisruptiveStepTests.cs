@@ -20,7 +20,7 @@ public sealed class DisruptiveStepTests
         using var alarm = new StringContent("""{"action":"ACTIVATE","memberID":"1","alarm":"NOSPACE"}""");
         using var raised = await http.PostAsync(new Uri($"http://{etcd.Members[0].Endpoint}/v3/maintenance/alarm"), alarm);
         raised.EnsureSuccessStatusCode();
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "no_space"), "all members report the alarm", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "no_space"), "all members report the alarm");
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
 
@@ -65,7 +65,7 @@ public sealed class DisruptiveStepTests
     {
         var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", interval, "--probe.timeout", "2s"]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         return exporter;
     }
 

@@ -64,6 +64,6 @@ public sealed class ExpiredPeerCertificateTests
             [
                 "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", authority.CaFile,
                 "--peer-client-cert-auth",
-            ]);
+            ], testsElections: true);
     }
 }

@@ -24,21 +24,21 @@ public sealed class FullDiskStepTests
             """);
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
         await exporter.EventuallyAsync(
-            s => s.State(member) == "healthy" && s.Text.Value("etcd_probe_disk_free_bytes") > 0, "the member and the disk are probed", 60);
+            s => s.State(member) == "healthy" && s.Text.Value("etcd_probe_disk_free_bytes") > 0, "the member and the disk are probed");
         await using var recorder = new FirstStepRecorder(exporter);
         (await exporter.GetFindingsAsync()).Where(IsAboutFreeSpace).Should().BeEmpty();
 
         await disk.FillAsync(remainingBytes: 10 << 20);
         await Condition.EventuallyAsync(
-            async () => (await exporter.GetFindingsAsync()).Any(IsAboutFreeSpace), TimeSpan.FromSeconds(45), "a finding warns of the disk");
+            async () => (await exporter.GetFindingsAsync()).Any(IsAboutFreeSpace), TimeSpan.FromSeconds(60), "a finding warns of the disk");
         member.IsRunning.Should().BeTrue();
 
         await disk.FillAsync(remainingBytes: 0);
-        await Condition.EventuallyAsync(() => PutAndCheckForExitAsync(member), TimeSpan.FromSeconds(45), "etcd has exited");
-        await exporter.EventuallyAsync(s => s.State(member) == "unreachable", "the member is down", 60);
+        await Condition.EventuallyAsync(() => PutAndCheckForExitAsync(member), TimeSpan.FromSeconds(60), "etcd has exited");
+        await exporter.EventuallyAsync(s => s.State(member) == "unreachable", "the member is down");
         await Condition.EventuallyAsync(
             () => Task.FromResult(member.Log.Contains("no space left on device", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(10),
+            TimeSpan.FromSeconds(60),
             "etcd has logged why it exited");
         await recorder.RecordIntervalsAsync(member, 3);
 

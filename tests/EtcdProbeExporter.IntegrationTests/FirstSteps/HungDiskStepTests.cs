@@ -14,7 +14,7 @@ public sealed class HungDiskStepTests
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         await using var recorder = new FirstStepRecorder(exporter);
         var hung = await etcd.GetFollowerAsync();
         var healthy = etcd.Members.First(m => m != hung);
@@ -29,7 +29,7 @@ public sealed class HungDiskStepTests
         }
 
         await hung.KillAsync();
-        await exporter.EventuallyAsync(s => s.State(hung) == "unreachable", "the member is down", 60);
+        await exporter.EventuallyAsync(s => s.State(hung) == "unreachable", "the member is down");
         await recorder.RecordIntervalsAsync(healthy, 8);
 
         var step = recorder.Steps[^1];

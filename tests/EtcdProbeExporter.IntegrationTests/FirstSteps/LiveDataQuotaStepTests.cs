@@ -14,12 +14,12 @@ public sealed class LiveDataQuotaStepTests
         await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "16777216"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
         var member = etcd.Members[0];
-        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy", 60);
+        await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy");
         await using var recorder = new FirstStepRecorder(exporter);
 
         await FluentActions.Awaiting(() => PutDistinctKeysAsync(member)).Should().ThrowAsync<InvalidOperationException>()
             .WithMessage("*database space exceeded*");
-        await exporter.EventuallyAsync(s => s.State(member) == "no_space", "the member reports the alarm", 60);
+        await exporter.EventuallyAsync(s => s.State(member) == "no_space", "the member reports the alarm");
         await recorder.RecordIntervalsAsync(member, 3);
 
         var step = await recorder.WaitForAsync(s => s.Mentions("delete"), "the first step is to delete data");

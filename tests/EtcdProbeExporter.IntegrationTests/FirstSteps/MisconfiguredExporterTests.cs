@@ -34,7 +34,7 @@ public sealed class MisconfiguredExporterTests
         string[] flags = ["--config.file", file.Path];
         await using var exporter = await ExporterProcess.StartAsync(flags);
 
-        var denied = await exporter.EventuallyAsync(s => s.ClusterMetric("exporter_misconfigured") == 1, "the gauge is 1", 40);
+        var denied = await exporter.EventuallyAsync(s => s.ClusterMetric("exporter_misconfigured") == 1, "the gauge is 1");
         var output = await AssertOwnProblemAsync(flags, "key prefix");
 
         denied.Text.Samples("etcd_probe_cluster_diagnosis_rank").Single().Labels["first_step"].Should().Contain(Prefix)
@@ -53,8 +53,7 @@ public sealed class MisconfiguredExporterTests
         await exporter.EventuallyAsync(
             s => s.State(etcd.Members[0]) == "healthy" && s.ClusterMetric("writable") == 1
                 && s.ClusterMetric("exporter_misconfigured") == 0,
-            "the probes recover",
-            40);
+            "the probes recover");
     }
 
     [EtcdFact]
@@ -107,7 +106,7 @@ public sealed class MisconfiguredExporterTests
         await AssertOwnProblemAsync(["--endpoints", $"http://{etcd.Endpoints}"], "Correct the scheme");
     }
 
-    [EtcdTheory]
+    [ToolTheory]
     [InlineData("http")]
     [InlineData("https")]
     public async Task Load_balancer_without_a_backend_is_an_outage(string scheme)
@@ -126,12 +125,12 @@ public sealed class MisconfiguredExporterTests
         var follower = await etcd.GetFollowerAsync();
         await EnableAuthAsync(etcd, ["user", "add", "norole:secret"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "norole:secret");
-        await exporter.EventuallyAsync(s => s.ClusterMetric("exporter_misconfigured") == 1, "the gauge is 1", 40);
+        await exporter.EventuallyAsync(s => s.ClusterMetric("exporter_misconfigured") == 1, "the gauge is 1");
 
         await follower.KillAsync();
 
         await exporter.EventuallyAsync(
-            s => s.State(follower) == "unreachable" && s.ClusterMetric("exporter_misconfigured") == 0, "the gauge is 0", 40);
+            s => s.State(follower) == "unreachable" && s.ClusterMetric("exporter_misconfigured") == 0, "the gauge is 0");
     }
 
     private static async Task<string> AssertOwnProblemAsync(string[] flags, string step)

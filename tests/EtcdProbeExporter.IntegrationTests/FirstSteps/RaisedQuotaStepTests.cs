@@ -12,10 +12,10 @@ public sealed class RaisedQuotaStepTests
     [EtcdFact]
     public async Task NoSpace_alarm_only_needs_disarming_after_the_quota_is_raised()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await RestartAsync(etcd, quotaBytes: 16 << 20);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         await using var recorder = new FirstStepRecorder(exporter);
         await BulkKeys.FillQuotaAsync(etcd.Members[0]);
         await recorder.WaitForAsync(s => s is { Action: "free", Target: "space" }, "the first step is to free database space");
@@ -27,7 +27,7 @@ public sealed class RaisedQuotaStepTests
         step.Text.Should().ContainEquivalentOf("disarm").And.NotContainEquivalentOf("compact");
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         recorder.Steps.Should().NotContain(s => s.IsDisruptive);
     }
 

@@ -15,13 +15,13 @@ public sealed class UnstartedMemberStepTests
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
         var first = etcd.Members[0];
-        await exporter.EventuallyAsync(s => s.State(first) == "healthy", "the member is healthy", 60);
+        await exporter.EventuallyAsync(s => s.State(first) == "healthy", "the member is healthy");
         await using var recorder = new FirstStepRecorder(exporter);
         var peerAddress = $"127.0.0.1:{Ports.Next()}";
 
         var added = await etcd.EtcdctlAsync(["member", "add", "m1", "--peer-urls", $"http://{peerAddress}", "-w", "json"]);
         var id = $"{(ulong)JsonNode.Parse(added)!["member"]!["ID"]!:x}";
-        await exporter.EventuallyAsync(s => s.ClusterMetric("has_leader") == 0, "the cluster has no leader", 60);
+        await exporter.EventuallyAsync(s => s.ClusterMetric("has_leader") == 0, "the cluster has no leader");
         await recorder.WaitForAsync(s => s.Action == "start", "the first step is to start a member");
         await recorder.RecordIntervalsAsync(first, 3);
 

@@ -44,7 +44,7 @@ public sealed class DashboardDeploymentTests
 
     public static TheoryData<string> ClusterNames { get; } = [.. Clusters.Keys];
 
-    [EtcdTheory("promtool")]
+    [ToolTheory("promtool")]
     [MemberData(nameof(ClusterNames))]
     public async Task Additional_exporters_do_not_change_any_panel_even_if_one_is_cut_off(string cluster)
     {
@@ -57,16 +57,16 @@ public sealed class DashboardDeploymentTests
         await AssertSameAsSingleExporterAsync(first, second, CutOff with { States = ["unresponsive", "unresponsive", "unresponsive"] });
     }
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Exporter_that_reaches_only_one_member_does_not_change_any_panel() =>
         AssertSameAsSingleExporterAsync(Healthy, Partitioned);
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task No_panel_has_data_without_an_exporter() => RunAsync(
         [("process_resident_memory_bytes{job=\"exporters\",instance=\"other:9100\"}", "1+0x10")],
         Queries.Select(query => Expect(query.Panel, Expand(query.Expression), null)));
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Every_panel_has_data_for_a_healthy_cluster() => RunAsync(
         [Healthy],
         [
@@ -77,7 +77,7 @@ public sealed class DashboardDeploymentTests
             Count("Leader", 1, ("leader", "m0 m0:2379")),
         ]);
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Panels_report_a_lost_quorum() => RunAsync(
         [Clusters["quorum lost"], CutOff],
         [
@@ -86,17 +86,17 @@ public sealed class DashboardDeploymentTests
             Count("Leader", 1, ("leader", "none")),
         ]);
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Evidence_of_a_split_brain_from_one_exporter_is_shown() => RunAsync(
         [Healthy, Clusters["split brain and alarm"] with { Instance = "b:10379" }],
         Values(("Clusters with conflicting leaders", 1), ("Split brain", 3), ("Active alarms", 1)));
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Leader_in_the_highest_term_is_shown_if_exporters_disagree() => RunAsync(
         [Healthy, new("b:10379") { Leader = 1, Term = 6 }],
         [Count("Leader", 1), Count("Leader", 1, ("leader", "m1 m1:2379"))]);
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Panels_that_need_a_responding_member_have_no_data_if_none_responds() => RunAsync(
         [CutOff],
         [
@@ -106,7 +106,7 @@ public sealed class DashboardDeploymentTests
             .. Values(("Member list mismatches", null), ("Leader changes per hour", null), ("Leader and term changes", null)),
         ]);
 
-    [EtcdTheory("promtool")]
+    [ToolTheory("promtool")]
     [InlineData("127.0.0.1:2379")]
     [InlineData("localhost:2379")]
     [InlineData("[::1]:2379")]
@@ -119,7 +119,7 @@ public sealed class DashboardDeploymentTests
             Count("Endpoint state", 1, ("etcd_endpoint", $"{endpoint} on node2")),
         ]);
 
-    [EtcdTheory("promtool")]
+    [ToolTheory("promtool")]
     [InlineData("unreachable")]
     [InlineData("no_leader")]
     public Task Failed_member_of_one_sidecar_is_shown_and_the_cluster_stays_writable(string state) => RunAsync(
@@ -132,7 +132,7 @@ public sealed class DashboardDeploymentTests
                 .Select(query => Expect("Incidents", $"count({Expand(query)})", 1)),
         ]);
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public Task Exporters_on_one_host_share_their_local_endpoints() => RunAsync(
         [Sidecars("127.0.0.1:2379", "unreachable")[2], Sidecars("127.0.0.1:2379", "unreachable")[2] with { Instance = "node2:10380" }],
         [.. Values(("Unhealthy endpoints", 1)), Count("Endpoint state", 1)]);

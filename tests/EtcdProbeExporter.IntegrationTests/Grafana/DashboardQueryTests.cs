@@ -22,7 +22,7 @@ public sealed class DashboardQueryTests
     [EtcdFact("prometheus")]
     public async Task Every_dashboard_query_returns_data_after_a_fault()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s", "--disk.path", AppContext.BaseDirectory);
         await using var second = await ExporterProcess.StartAsync(etcd, "2s");
         await using var prometheus = await PrometheusProcess.StartAsync($$"""
@@ -45,14 +45,14 @@ public sealed class DashboardQueryTests
                 "increase(etcd_probe_cluster_leader_changes_total[1m]) > 0 "
                 + "and on () etcd_probe_endpoint_state{state=\"unresponsive\"} == 1"),
             values => values.Count > 0,
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "Prometheus has recorded the election");
         await frozen.ThawAsync();
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync("min_over_time(etcd_probe_cluster_members_healthy[5s])"),
             values => values is [3, 3],
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "Prometheus has recorded the recovery");
 
         var problems = new List<string>();

@@ -21,12 +21,10 @@ public sealed class AgreementCheckerTests
         Compare(Claim(HealthView.Page, 25, isHealthy: false), Claim(HealthView.Page, 30, isHealthy: true)).Single().Disagrees.Should()
             .BeTrue();
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Check_disagrees_if_every_run_is_healthy(bool isSecondRunHealthy) =>
-        Compare(Claim(HealthView.Check, 10, isHealthy: true), Claim(HealthView.Check, 30, isSecondRunHealthy)).Single().Disagrees.Should()
-            .Be(isSecondRunHealthy);
+    [Fact]
+    public void Check_that_misses_the_condition_disagrees_even_if_a_later_run_reports_it() =>
+        Compare(Claim(HealthView.Check, 10, isHealthy: true), Claim(HealthView.Check, 30, isHealthy: false)).Single().Disagrees.Should()
+            .BeTrue();
 
     [Theory]
     [InlineData("true", "false", true)]

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.IntegrationTests.HarnessChecks;
 /// <summary>Tests the fallback of <see cref="CpuLimit"/>, which the other tests do not use where cgroups are writable.</summary>
 public sealed class CpuLimitTests
 {
-    [EtcdFact("bash")]
+    [ToolFact("bash")]
     public async Task Duty_cycle_stops_and_resumes_the_process_and_leaves_it_running()
     {
         await using var process = RunningProcess.Start("sleep", ["600"]);
@@ -17,7 +17,7 @@ public sealed class CpuLimitTests
         {
             foreach (var expected in new[] { true, false, true })
             {
-                await Condition.EventuallyAsync(IsStoppedAsync, stopped => stopped == expected, TimeSpan.FromSeconds(30), "the next phase");
+                await Condition.EventuallyAsync(IsStoppedAsync, stopped => stopped == expected, TimeSpan.FromSeconds(60), "the next phase");
             }
         }
 

@@ -94,6 +94,6 @@ public sealed class EtcdClusterTests
     private static Task<long?> WaitForRevisionAsync(EtcdMember member, long revision) => Condition.EventuallyAsync(
         () => EtcdCluster.TryGetRevisionAsync(member),
         r => r >= revision,
-        TimeSpan.FromSeconds(20),
+        TimeSpan.FromSeconds(60),
         $"{member.Name} has caught up to {revision}");
 }

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.IntegrationTests.Hosting;
 /// </summary>
 public sealed class ContainerTests
 {
-    [RootFact("unshare", "setpriv", "chroot")]
+    [RootFact("setpriv", "chroot", "strace")]
     [Trait("Run", "quick")]
     public async Task Exporter_on_a_read_only_root_reports_every_fault_without_internal_errors()
     {
@@ -59,7 +59,7 @@ public sealed class ContainerTests
             $"{description}\n{exporter.Errors}");
     }
 
-    [RootFact("unshare", "setpriv", "chroot", "strace")]
+    [RootFact("setpriv", "chroot", "strace")]
     public async Task No_subcommand_opens_a_file_for_writing()
     {
         using var authority = new TestCertificates();
@@ -130,7 +130,7 @@ public sealed class ContainerTests
             3,
             [
                 "--cert-file", server.CertFile, "--key-file", server.KeyFile, "--trusted-ca-file", authority.CaFile, "--client-cert-auth",
-            ], "https");
+            ], "https", testsElections: true);
     }
 
     private static string FormatListenAddress(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");

@@ -21,9 +21,9 @@ public sealed class CultureTests
         germanResult.Should().Be(invariantResult);
     }
 
-    private sealed class IcuFactAttribute : FactAttribute
+    private sealed class IcuFactAttribute : Support.ToolFactAttribute
     {
-        public IcuFactAttribute() => Skip = Directory.GetDirectories("/usr/lib", "*-linux-*")
+        public IcuFactAttribute() => Skip ??= Directory.GetDirectories("/usr/lib", "*-linux-*")
             .Any(directory => Directory.GetFiles(directory, "libicuuc.so*").Length > 0) ? null : "requires libicu for culture data";
     }
 }

@@ -16,7 +16,7 @@ public sealed class ExporterPauseTests
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var before = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "the cluster is healthy", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "the cluster is healthy");
 
         await exporter.SignalAsync("STOP");
         await Task.Delay(TimeSpan.FromSeconds(seconds)); // This delay is the pause under test.

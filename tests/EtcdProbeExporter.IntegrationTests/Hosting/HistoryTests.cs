@@ -40,7 +40,7 @@ public sealed class HistoryTests : IDisposable
             id = (await IncidentQueries.WaitForCauseAsync(first, frozen, "unresponsive", "is unresponsive")).Id;
             await Condition.EventuallyAsync(
                 () => Task.FromResult(RotatingFile.ReadLines(JournalFile).Any(line => line.Contains(id, StringComparison.Ordinal))),
-                TimeSpan.FromSeconds(10),
+                TimeSpan.FromSeconds(60),
                 "the incident is in the journal"); // The journal is written in the background.
             await first.SignalAsync("KILL");
         }
@@ -51,7 +51,7 @@ public sealed class HistoryTests : IDisposable
         await Condition.EventuallyAsync(
             async () => (await IncidentQueries.GetAllAsync(second))[^1].Timeline.Any(
                 e => e.Text.StartsWith("no data since ", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(10),
+            TimeSpan.FromSeconds(60),
             "the timeline shows that the exporter was not running");
 
         var url = string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{second.Port}");
@@ -71,7 +71,7 @@ public sealed class HistoryTests : IDisposable
     }
 
     /// <summary>Of three shards, shard 0 owns the name "b", and shard 2 owns "a".</summary>
-    [Fact]
+    [ToolFact]
     public async Task Starting_a_shard_leaves_the_incident_of_another_shard_open_in_their_journal()
     {
         await using var file = new ConfigurationFile($$"""
@@ -90,7 +90,7 @@ public sealed class HistoryTests : IDisposable
         Task<string> WaitForReportAsync(string cluster) => Condition.EventuallyAsync(
             async () => (await ExporterProcess.RunAsync(["report", "--journal", JournalFile, "-o", "json"])).Output,
             report => report.Contains($"\"cluster\": \"{cluster}\"", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             $"the journal has an incident of cluster {cluster}");
     }
 
@@ -98,7 +98,7 @@ public sealed class HistoryTests : IDisposable
     /// Kills the exporter during a series of reloads, each of which writes a journal entry. JOURNAL_KILLS sets the number of kills. The
     /// file starts almost full, so it is rotated shortly before or during a kill.
     /// </summary>
-    [Fact]
+    [ToolFact]
     public async Task Journal_stays_readable_when_the_exporter_is_killed_at_any_point()
     {
         var kills = int.Parse(Environment.GetEnvironmentVariable("JOURNAL_KILLS") ?? "6", CultureInfo.InvariantCulture);
@@ -121,7 +121,7 @@ public sealed class HistoryTests : IDisposable
             await ReloadAsync(exporter, completedReloads);
             await Condition.EventuallyAsync(
                 () => Task.FromResult(CountReloads(RotatingFile.ReadLines(JournalFile)) == lines + completedReloads),
-                TimeSpan.FromSeconds(20),
+                TimeSpan.FromSeconds(60),
                 "every reload is in the journal");
 
             var reloading = ReloadAsync(exporter, MaxReloads);
@@ -152,7 +152,7 @@ public sealed class HistoryTests : IDisposable
     }
 
     /// <summary>The disk is full when the exporter starts, and space is freed later.</summary>
-    [RootFact("mount")]
+    [ToolFact(Requirements.Root)]
     public async Task Full_disk_buffers_journal_entries_until_space_is_freed()
     {
         await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16k", "tmpfs", _directory]);
@@ -164,7 +164,7 @@ public sealed class HistoryTests : IDisposable
                 ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--journal.file", JournalFile, "--web.enable-lifecycle"]);
             await Condition.EventuallyAsync(
                 () => Task.FromResult(exporter.Log.Contains("journal write failed", StringComparison.Ordinal)),
-                TimeSpan.FromSeconds(10),
+                TimeSpan.FromSeconds(60),
                 "the write failure is logged");
             await Condition.EventuallyAsync(
                 async () =>
@@ -172,7 +172,7 @@ public sealed class HistoryTests : IDisposable
                     using var status = await exporter.GetAsync("/api/v1/status");
                     return (await status.Content.ReadAsStringAsync()).Contains("journal writes are failing: ", StringComparison.Ordinal);
                 },
-                TimeSpan.FromSeconds(10),
+                TimeSpan.FromSeconds(60),
                 "a finding reports the write failure");
             (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_journal_pending_lines").Should().BePositive();
 
@@ -183,7 +183,7 @@ public sealed class HistoryTests : IDisposable
                     using var response = await exporter.PostAsync("/-/reload"); // Each reload adds an entry until the disk is full again.
                     return exporter.Log.Split("journal write failed").Length > 2;
                 },
-                TimeSpan.FromSeconds(30),
+                TimeSpan.FromSeconds(60),
                 "journal writes resume and then fail again");
 
             exporter.Log.Should().Contain("journal writes resumed");

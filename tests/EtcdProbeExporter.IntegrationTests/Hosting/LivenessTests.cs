@@ -14,7 +14,7 @@ public sealed class LivenessTests
 {
     private const string SetTimer = "timerfd_settime";
 
-    [RootFact("strace")]
+    [EtcdFact("strace")]
     public async Task Probing_continues_while_setting_a_timer_is_slow()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
@@ -23,10 +23,10 @@ public sealed class LivenessTests
         await using var delay = await SyscallDelay.StartAsync(exporter.ProcessId, SetTimer, TimeSpan.FromMilliseconds(1.5));
 
         var before = (await exporter.ScrapeAsync()).ClusterAttempts("put");
-        await exporter.EventuallyAsync(s => s.ClusterAttempts("put") >= before + 3, "three more puts complete", 30);
+        await exporter.EventuallyAsync(s => s.ClusterAttempts("put") >= before + 3, "three more puts complete");
     }
 
-    [RootFact("strace")]
+    [EtcdFact("strace")]
     public async Task Stuck_timers_fail_the_health_check_and_the_systemd_watchdog_while_metrics_are_served()
     {
         var socketName = $"etcd-probe-notify-{Guid.NewGuid()}";
@@ -54,7 +54,7 @@ public sealed class LivenessTests
 
         await WaitForHealthAsync(HttpStatusCode.OK);
         await Condition.EventuallyAsync(
-            () => Task.FromResult(ReceiveMessages().Contains("WATCHDOG=1")), TimeSpan.FromSeconds(20), "systemd is notified again");
+            () => Task.FromResult(ReceiveMessages().Contains("WATCHDOG=1")), TimeSpan.FromSeconds(60), "systemd is notified again");
         await exporter.EventuallyAsync(s => s.ClusterMetric("writable") == 1, "the gauges return");
         exporter.Log.Should().Contain("exporter stalled", Exactly.Once()).And.Contain("exporter recovered", Exactly.Once());
 

@@ -4,6 +4,7 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Hosting;
 
@@ -16,7 +17,7 @@ public sealed class ProcessLifecycleTests
     /// <summary>A port that is reserved for these tests and on which nothing listens. Test data refers to it as CLOSED.</summary>
     private static readonly string ClosedAddress = $"127.0.0.1:{Ports.Next()}";
 
-    [Theory]
+    [ToolTheory]
     [InlineData("--bogus 2>&-", 2, "")]
     [InlineData("--bogus 2>/dev/full", 2, "")]
     [InlineData("--version >&-", 1, "error: cannot write to standard output")]
@@ -34,7 +35,7 @@ public sealed class ProcessLifecycleTests
         errors.Should().StartWith(error).And.NotContain("   at ");
     }
 
-    [Fact]
+    [ToolFact]
     public async Task Exporter_with_closed_stderr_serves_and_exits_with_0()
     {
         var port = Ports.Next();
@@ -47,7 +48,7 @@ public sealed class ProcessLifecycleTests
         process.ExitCode.Should().Be(0);
     }
 
-    [Theory]
+    [ToolTheory]
     [InlineData("--help", 0)]
     [InlineData("check-config", 0)]
     [InlineData("check --endpoints CLOSED --probe.timeout 1s", 1)]
@@ -63,7 +64,7 @@ public sealed class ProcessLifecycleTests
         errors.Should().NotContain("   at ");
     }
 
-    [Fact]
+    [ToolFact]
     public async Task Exporter_serves_from_a_deleted_working_directory()
     {
         var port = Ports.Next();
@@ -75,7 +76,7 @@ public sealed class ProcessLifecycleTests
         await ConnectWhenListeningAsync(port);
     }
 
-    [Theory]
+    [ToolTheory]
     [InlineData("run")]
     [InlineData("check")]
     public async Task Low_open_file_limit_is_rejected_with_a_one_line_error(string subcommand)
@@ -86,7 +87,7 @@ public sealed class ProcessLifecycleTests
             (2, "error: the open file limit is 96, but probing 1 endpoint needs about 204; raise LimitNOFILE (systemd) or ulimit -n"));
     }
 
-    [Fact]
+    [ToolFact]
     public async Task Exporter_starts_with_the_open_file_limit_that_it_recommends()
     {
         var port = Ports.Next();
@@ -96,7 +97,7 @@ public sealed class ProcessLifecycleTests
         await ConnectWhenListeningAsync(port);
     }
 
-    [Fact]
+    [ToolFact("perl")]
     [Trait("Run", "quick")]
     public async Task Systemd_socket_is_used_if_passed_and_is_an_error_if_missing()
     {
@@ -116,7 +117,7 @@ public sealed class ProcessLifecycleTests
         await Condition.EventuallyAsync(
             () => Task.FromResult(process.Errors),
             log => log.Contains("msg=listening logger=Hosting address=\"systemd sockets\"", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(20),
+            TimeSpan.FromSeconds(60),
             "the log output, which is read asynchronously, reports the systemd sockets");
 
         var (exitCode, _, errors) = await ExporterProcess.RunAsync(flags);
@@ -124,14 +125,14 @@ public sealed class ProcessLifecycleTests
         errors.Should().Contain("--web.systemd-socket: systemd did not pass a socket");
     }
 
-    [Fact]
+    [ToolFact]
     public async Task SIGTERM_during_startup_exits_with_0()
     {
         for (var attempt = 0; attempt < 5; attempt++)
         {
             await using var process = Start("127.0.0.1:0");
             await Condition.EventuallyAsync(
-                () => Task.FromResult(HasSignalHandlers(process.Id)), TimeSpan.FromSeconds(20), "the signal handlers are installed");
+                () => Task.FromResult(HasSignalHandlers(process.Id)), TimeSpan.FromSeconds(60), "the signal handlers are installed");
 
             await process.SignalAsync("TERM");
 
@@ -141,7 +142,7 @@ public sealed class ProcessLifecycleTests
         }
     }
 
-    [Fact]
+    [ToolFact]
     [Trait("Run", "quick")]
     public async Task Port_in_use_logs_one_error_and_exits_with_1()
     {
@@ -159,7 +160,7 @@ public sealed class ProcessLifecycleTests
     }
 
     /// <summary>The address may be one that keepalived has not assigned yet. Exit code 1 makes a service manager retry.</summary>
-    [Theory]
+    [ToolTheory]
     [InlineData("192.0.2.1:10379")] // Documentation addresses (RFC 5737 and RFC 3849), which no host has.
     [InlineData("[2001:db8::1]:10379")]
     public async Task Unassigned_listen_address_logs_an_error_and_exits_with_1(string address)
@@ -173,7 +174,7 @@ public sealed class ProcessLifecycleTests
             .And.Contain($"--web.listen-address: {address}: address is not assigned to any interface on this host");
     }
 
-    [Theory]
+    [ToolTheory]
     [InlineData("")]
     [InlineData("GET /-/hea")]
     public async Task Open_client_connection_does_not_delay_shutdown(string partialRequest)
@@ -191,7 +192,7 @@ public sealed class ProcessLifecycleTests
         process.ExitCode.Should().Be(0);
     }
 
-    [Theory]
+    [ToolTheory]
     [InlineData("--config.file FIFO")]
     [InlineData("--cacert FIFO --endpoints https://a:1")]
     [InlineData("--config.file /dev/tty")]
@@ -238,7 +239,7 @@ public sealed class ProcessLifecycleTests
                     return false;
                 }
             },
-            TimeSpan.FromSeconds(20),
+            TimeSpan.FromSeconds(60),
             "the exporter accepts connections");
         return connected!;
     }

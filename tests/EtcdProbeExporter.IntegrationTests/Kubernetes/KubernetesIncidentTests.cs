@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Kubernetes;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -19,7 +20,7 @@ public sealed class KubernetesIncidentTests(ITestOutputHelper output)
 
     private readonly long _startedAt = Stopwatch.GetTimestamp();
 
-    [ControlPlaneFact]
+    [AlertingFact(Requirements.Root, Requirements.Kubernetes, "ip", "strace")]
     public async Task Hung_disk_fails_one_API_server_and_pages_once_with_advice_for_it()
     {
         await using var cluster = await KubeadmCluster.StartAsync();
@@ -49,21 +50,24 @@ public sealed class KubernetesIncidentTests(ITestOutputHelper output)
         await Condition.EventuallyAsync(
             async () => string.Join(' ', await stack.GetCriticalAlertsAsync()),
             alerts => alerts.Contains("EtcdDiskStalled EtcdDiskStalled EtcdEndpointWriteStalled", StringComparison.Ordinal)
-                && stack.Receiver.All.Count > 0,
+                && GetStallPages().Any(),
             Deadline,
             "Alertmanager has all three alerts and has sent a page");
         await Condition.ThroughoutAsync(OperatorConfiguration.GroupInterval * 4, () =>
         {
-            stack.Receiver.All.Select(d => $"{d.Name} {d.Status}: {d.Annotations["description"]}").Should().ContainSingle();
+            GetStallPages().Select(d => $"{d.Name} {d.Status}: {d.Annotations["description"]}").Should().ContainSingle();
             return Task.CompletedTask;
         });
 
-        var page = stack.Receiver.All.Single();
+        var page = GetStallPages().Single();
         Report(page.Annotations["description"]);
         (page.Name, page.Labels["etcd_member"], page.Labels["etcd_endpoint"])
             .Should().Be(("EtcdDiskStalled", hung.Name, hung.Etcd.Endpoint));
         page.Annotations["description"].Should().Contain($"member {hung.Name}").And.Contain("API server");
         kubelets[hung].GetRenewalsSince(hungAt).Should().OnlyContain(renewal => !renewal.Succeeded);
+
+        IEnumerable<WebhookReceiver.DeliveredAlert> GetStallPages() =>
+            stack.Receiver.All.Where(d => d.Name is "EtcdDiskStalled" or "EtcdEndpointWriteStalled");
     }
 
     private async Task WaitForAsync(IEnumerable<ExporterPod> pods, Func<Scrape, bool> predicate, string description)

@@ -155,7 +155,7 @@ public sealed class OpenShiftChartTests(OpenShiftStandIn cluster) : IClassFixtur
 
         foreach (var exporter in cluster.Exporters)
         {
-            await exporter.EventuallyAsync(scrape => scrape.State(member) == "unreachable", "the member is unreachable", 60);
+            await exporter.EventuallyAsync(scrape => scrape.State(member) == "unreachable", "the member is unreachable");
         }
 
         // The alert stays pending for five minutes, which the rule tests cover.
@@ -178,7 +178,7 @@ public sealed class OpenShiftChartTests(OpenShiftStandIn cluster) : IClassFixtur
         await File.WriteAllTextAsync(Etcd.CaBundle, cluster.NextSigner.Pem);
         await Etcd.RollOutAsync();
         await cluster.Exporters[0].EventuallyAsync(
-            scrape => Etcd.Members.All(member => scrape.Success(member, "put") == 0), "the old copy no longer works", 60);
+            scrape => Etcd.Members.All(member => scrape.Success(member, "put") == 0), "the old copy no longer works");
         await Condition.EventuallyAsync(() => cluster.Server.RespondsAsync("/readyz", Deadline), Deadline, "the API server is ready");
 
         await cluster.PublishCredentialsAsync();

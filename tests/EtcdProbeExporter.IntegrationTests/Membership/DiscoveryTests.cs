@@ -23,21 +23,19 @@ public sealed class DiscoveryTests
 
         var found = await exporter.EventuallyAsync(s =>
                 s.Text.Samples("etcd_probe_endpoint_configured").Count() == 3
-                && etcd.Members.All(m => s.State(m) == "healthy"), "all three members are probed", 40);
+                && etcd.Members.All(m => s.State(m) == "healthy"), "all three members are probed");
         found.ClusterMetric("failure_tolerance").Should().Be(1);
         found.ClusterMetric("member_mismatch", ("kind", "not_probed")).Should().Be(0);
         found.Text.Value("etcd_probe_endpoint_configured", ("etcd_endpoint", configured.Endpoint), ("source", "configured")).Should().Be(1);
 
         var leaving = etcd.Members.First(m => m != configured);
         var id = found.Text.Samples("etcd_probe_member_info").Single(s => s.Has(("etcd_endpoint", leaving.Endpoint))).Labels["member_id"];
-        await Condition.EventuallyAsync(
-            () => TryRemoveMemberAsync(etcd, configured, id), TimeSpan.FromSeconds(20), "the member is removed");
+        await etcd.WaitForEtcdctlAsync(["member", "remove", id], configured);
 
         var after = await exporter.EventuallyAsync(
             s => !s.Series.Any(x => x.Contains(leaving.Endpoint, StringComparison.Ordinal))
                 && s.ClusterMetric("members", ("role", "voter")) == 2,
-            "the series of the removed member are gone",
-            40);
+            "the series of the removed member are gone");
         after.ClusterMetric("failure_tolerance").Should().Be(0);
         after.ClusterFailures("put").Should().Be(0);
         exporter.Log.Should().Contain($"no longer in the member list\" logger=Discovery endpoint={leaving.Endpoint} ");
@@ -71,7 +69,7 @@ public sealed class DiscoveryTests
             ["--endpoints", balancer.Endpoint, "--discover", "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
         var expected = etcd.Members.Skip(isAdvertised ? 0 : 1).ToList();
-        await exporter.EventuallyAsync(s => IsComplete(s, expected), "every member is probed", 40);
+        await exporter.EventuallyAsync(s => IsComplete(s, expected), "every member is probed");
         (await exporter.GetPageAsync("/sd/etcd")).Split("\"targets\"").Should().HaveCount(1 + 3, "each member is scraped once");
 
         balancer.TargetPort = etcd.Members[1].ClientPort;
@@ -79,8 +77,7 @@ public sealed class DiscoveryTests
         await exporter.EventuallyAsync(
             s => s.Text.Value("etcd_probe_endpoint_info", ("etcd_endpoint", balancer.Endpoint), ("kind", "gateway")) == 1
                 && IsComplete(s, etcd.Members),
-            "every member has its own endpoint",
-            40);
+            "every member has its own endpoint");
         exporter.Log.Should().NotContain("endpoint removed").And.NotContain("discovery cannot");
         (await exporter.GetPageAsync("/sd/etcd")).Should().ContainAll(etcd.Members.Select(m => m.Endpoint))
             .And.NotContain(balancer.Endpoint);
@@ -105,8 +102,7 @@ public sealed class DiscoveryTests
         await exporter.EventuallyAsync(
             s => exporter.Log.Contains("reachable only through the load balancer", StringComparison.Ordinal)
                 && s.Text.Samples("etcd_probe_endpoint_configured").Count() == 1 && s.ClusterMetric("has_leader") == 1,
-            "only the load balancer is probed",
-            40);
+            "only the load balancer is probed");
     }
 
     [EtcdFact]
@@ -124,20 +120,7 @@ public sealed class DiscoveryTests
         string.Join(' ', output.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries)).Should().ContainAll(explanation);
         await Condition.EventuallyAsync(
             async () => new[] { await exporter.GetPageAsync("/"), exporter.Log }.All(text => explanation.All(text.Contains)),
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "the status page and the log explain it");
-    }
-
-    private static async Task<bool> TryRemoveMemberAsync(EtcdCluster etcd, EtcdMember via, string id)
-    {
-        try
-        {
-            await etcd.EtcdctlAsync(["member", "remove", id], via.Endpoint);
-            return true;
-        }
-        catch (InvalidOperationException)
-        {
-            return false; // For a few seconds after startup, etcd responds with "unhealthy cluster".
-        }
     }
 }

@@ -22,8 +22,7 @@ public sealed class ForeignClusterTests
         var during = await exporter.EventuallyAsync(s =>
                 s.State(foreign) == "foreign" && etcd.Members.All(m => s.State(m) == "healthy")
                 && s.Failures(foreign, "put", "cluster_mismatch") > 2,
-            "the endpoint is foreign and its puts are not sent",
-            40);
+            "the endpoint is foreign and its puts are not sent");
         during.ClusterMetric("writable").Should().Be(1);
         during.ClusterFailures("put").Should().Be(0);
 
@@ -34,7 +33,7 @@ public sealed class ForeignClusterTests
 
         await exporter.EventuallyAsync(
             s => s.ClusterMetric("writable") == 0 && s.ClusterMetric("failure_tolerance") == -2 && s.State(foreign) == "foreign",
-            "all are down", 30);
+            "all are down");
         (await other.GetRevisionAsync()).Should().Be(before);
         (await other.EtcdctlAsync(["get", "--prefix", "/etcd-probe", "--keys-only"])).Trim().Should().BeEmpty();
     }

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Incidents;
@@ -25,7 +24,7 @@ public sealed class MembershipTests
         await using var joining = await etcd.AddLearnerAsync();
         var withLearner = await exporter.EventuallyAsync(s =>
                 s.ClusterMetric("members", ("role", "learner")) == 1
-                && s.Text.Value("etcd_probe_member_is_learner", ("etcd_endpoint", joining.Endpoint)) == 1, "the learner is discovered", 40);
+                && s.Text.Value("etcd_probe_member_is_learner", ("etcd_endpoint", joining.Endpoint)) == 1, "the learner is discovered");
 
         (withLearner.ClusterMetric("members", ("role", "voter")), withLearner.ClusterMetric("quorum_size"),
             withLearner.ClusterMetric("failure_tolerance")).Should()
@@ -35,18 +34,17 @@ public sealed class MembershipTests
             "the learner serves serializable reads and status");
         state.Text.Value("etcd_probe_member_raft_applied_index", ("etcd_endpoint", joining.Endpoint)).Should().BeGreaterThan(0);
 
-        await Condition.EventuallyAsync(
-            () => TryEtcdctlAsync(etcd, "member", "promote", joining.MemberId!), TimeSpan.FromSeconds(30), "the learner is promoted");
+        await etcd.WaitForEtcdctlAsync(["member", "promote", joining.MemberId!]);
         await exporter.EventuallyAsync(s =>
                 s.ClusterMetric("members", ("role", "voter")) == 4 && s.State(joining) == "healthy" && s.ClusterMetric("quorum_size") == 3
-                && s.ClusterMetric("failure_tolerance") == 1, "the learner is a voting member", 40);
+                && s.ClusterMetric("failure_tolerance") == 1, "the learner is a voting member");
 
         // Other tests may load the machine enough to make a member slow.
         (await IncidentQueries.GetAllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("there was no fault");
         await etcd.EtcdctlAsync(["member", "remove", joining.MemberId!]);
         var after = await exporter.EventuallyAsync(s =>
                 !s.Series.Any(x => x.Contains(joining.Endpoint, StringComparison.Ordinal))
-                && s.ClusterMetric("members", ("role", "voter")) == 3, "the series of the removed member are gone", 40);
+                && s.ClusterMetric("members", ("role", "voter")) == 3, "the series of the removed member are gone");
 
         (after.Violations, after.ClusterFailures("put")).Should().Be((0, 0));
         after.ClusterMetric("failure_tolerance").Should().Be(1);
@@ -74,8 +72,7 @@ public sealed class MembershipTests
         var after = await exporter.EventuallyAsync(
             s => s.State(replacement) == "healthy" && s.ClusterMetric("failure_tolerance") == 1
                 && s.Text.Value("etcd_probe_member_info", ("etcd_endpoint", lost.Endpoint), ("member_id", replacement.MemberId!)) == 1,
-            "the new member counts toward quorum",
-            40);
+            "the new member counts toward quorum");
         var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
 
         (after.Violations, after.ClusterFailures("put")).Should().Be((0, 0), "a lagging new member is not a consistency violation");
@@ -107,7 +104,7 @@ public sealed class MembershipTests
             ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.SplitBrain == "confirmed" && s.State(foreign) == "foreign", "two cluster IDs are reported as split brain", 40);
+            s => s.SplitBrain == "confirmed" && s.State(foreign) == "foreign", "two cluster IDs are reported as split brain");
 
         scrape.ClusterMetric("cluster_ids").Should().Be(2);
         scrape.ClusterMetric("member_mismatch", ("kind", "foreign_cluster")).Should().Be(1);
@@ -137,18 +134,5 @@ public sealed class MembershipTests
             scrape.ClusterMetric("members_healthy")).Should().Be((1, 1, 1, 3));
         scrape.Violations.Should().Be(0);
         recorder.SplitBrainStates.Should().Equal("none");
-    }
-
-    private static async Task<bool> TryEtcdctlAsync(EtcdCluster etcd, params string[] arguments)
-    {
-        try
-        {
-            await etcd.EtcdctlAsync(arguments);
-            return true;
-        }
-        catch (InvalidOperationException)
-        {
-            return false; // The learner is not in sync with the leader yet.
-        }
     }
 }

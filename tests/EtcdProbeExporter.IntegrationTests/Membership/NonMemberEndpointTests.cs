@@ -81,7 +81,7 @@ public sealed class NonMemberEndpointTests
         await using var recorder = ScrapeRecorder.Start(exporter);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.State(endpoint) == "healthy" && GetKind(s, endpoint) == "gateway", "the gateway is detected", 40);
+            s => s.State(endpoint) == "healthy" && GetKind(s, endpoint) == "gateway", "the gateway is detected");
         scrape = await AssertProbesSucceedAsync(exporter, endpoint, ["put", "get", "get_local", "status"]);
 
         scrape.ClusterMetric("failure_tolerance").Should().Be(1);
@@ -92,11 +92,11 @@ public sealed class NonMemberEndpointTests
         await AssertLoggedAndShownAsync(exporter, endpoint, "is a TCP gateway or load balancer");
 
         await gateway.SignalAsync("KILL");
-        var withoutGateway = await exporter.EventuallyAsync(s => s.State(endpoint) == "unreachable", "the gateway is unreachable", 40);
+        var withoutGateway = await exporter.EventuallyAsync(s => s.State(endpoint) == "unreachable", "the gateway is unreachable");
         withoutGateway.ClusterMetric("failure_tolerance").Should().Be(1, "all members are still running");
     }
 
-    [EtcdFact(EtcdRelease.Kine)]
+    [ToolFact(EtcdRelease.Kine)]
     public Task Kine_is_probed_without_member_metrics_or_warnings() => WithKineAsync(async endpoint =>
     {
         await using var exporter = await StartAsync(endpoint);
@@ -115,7 +115,7 @@ public sealed class NonMemberEndpointTests
     });
 
     /// <summary>kine supports transactions, but not the no-op transaction that write mode commit sends.</summary>
-    [EtcdFact(EtcdRelease.Kine)]
+    [ToolFact(EtcdRelease.Kine)]
     public Task Kine_in_write_mode_commit_reports_writes_as_not_probed() => WithKineAsync(async endpoint =>
     {
         await using var file = new ConfigurationFile(
@@ -150,7 +150,7 @@ public sealed class NonMemberEndpointTests
                 ]);
             await Condition.EventuallyAsync(
                 () => Task.FromResult(kine.Errors.Contains("available at", StringComparison.Ordinal)),
-                TimeSpan.FromSeconds(30),
+                TimeSpan.FromSeconds(60),
                 "kine is ready");
 
             await test(endpoint);
@@ -184,7 +184,7 @@ public sealed class NonMemberEndpointTests
                 return false;
             }
         },
-        TimeSpan.FromSeconds(20),
+        TimeSpan.FromSeconds(60),
         $"the server listens on {endpoint}");
 
     private static string FormatLoopbackAddress(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
@@ -199,10 +199,9 @@ public sealed class NonMemberEndpointTests
                 s.State(endpoint) == "healthy"
                 && operations.All(o =>
                 CountAttempts(s, endpoint, o) >= 1 && GetSuccess(s, endpoint, o) == 1),
-            "the endpoint is healthy and every operation succeeded", 40);
+            "the endpoint is healthy and every operation succeeded");
         var after = await exporter.EventuallyAsync(
-            s => operations.All(o => CountAttempts(s, endpoint, o) >= CountAttempts(before, endpoint, o) + 10), "ten more probes have run",
-            40);
+            s => operations.All(o => CountAttempts(s, endpoint, o) >= CountAttempts(before, endpoint, o) + 10), "ten more probes have run");
         foreach (var operation in operations)
         {
             GetSuccess(after, endpoint, operation).Should().Be(1, $"{operation}\n{exporter.Log}");

@@ -30,25 +30,25 @@ public sealed class RestoreTests(ITestOutputHelper output)
     [Trait("EachRelease", "yes")]
     public async Task Restore_from_a_snapshot_is_reported_without_consistency_violations(int members, bool bumpRevision, string interval)
     {
-        await using var etcd = await EtcdCluster.StartAsync(members);
+        await using var etcd = await EtcdCluster.StartAsync(members, testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", interval, "--probe.timeout", "3s"]);
         await using var recorder = ScrapeRecorder.Start(exporter);
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
         await exporter.EventuallyAsync(
-            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot", 40);
+            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot");
 
         await ClusterRestore.RestoreAsync(etcd, snapshot, bumpRevision ? 1_000_000_000 : 0);
         await Condition.EventuallyAsync(
             () => Task.FromResult(exporter.Log.Contains("cluster restored from a snapshot", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "the restore is logged");
         var restored = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         var after = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(
-                    m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
+                    m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore");
 
         output.WriteLine(exporter.Log.Split('\n').First(l => l.Contains("cluster restored", StringComparison.Ordinal)));
         after.Violations.Should().Be(0, exporter.Log);
@@ -60,24 +60,24 @@ public sealed class RestoreTests(ITestOutputHelper output)
     [EtcdFact]
     public async Task Restore_with_staggered_member_starts_is_logged_once_without_violations()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await using var recorder = ScrapeRecorder.Start(exporter);
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
         await exporter.EventuallyAsync(
-            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot", 40);
+            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot");
 
         await ClusterRestore.RestoreAsync(etcd, snapshot, betweenStarts: async () =>
         {
             var now = await exporter.ScrapeAsync();
             await exporter.EventuallyAsync(
-                s => s.Attempts(etcd.Members[0], "status") >= now.Attempts(etcd.Members[0], "status") + 4, "several probes have run", 40);
+                s => s.Attempts(etcd.Members[0], "status") >= now.Attempts(etcd.Members[0], "status") + 4, "several probes have run");
         });
         var restored = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
+            s => etcd.Members.All(m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore");
 
         after.Violations.Should().Be(0, exporter.Log);
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
@@ -90,13 +90,12 @@ public sealed class RestoreTests(ITestOutputHelper output)
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await exporter.EventuallyAsync(s => s.ClusterMetric("failure_tolerance") == 1, "all members are healthy", 40);
+        await exporter.EventuallyAsync(s => s.ClusterMetric("failure_tolerance") == 1, "all members are healthy");
 
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         var allDown = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "unreachable") && s.ClusterMetric("writable") == 0,
-            "all members are down and the cluster is not writable",
-            40);
+            "all members are down and the cluster is not writable");
 
         (
             allDown.ClusterMetric("failure_tolerance"),

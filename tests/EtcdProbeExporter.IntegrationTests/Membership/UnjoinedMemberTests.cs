@@ -21,7 +21,7 @@ public sealed class UnjoinedMemberTests
               probe: {interval: 500ms, timeout: 2s}
             """);
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         first.ExtraArguments = ["--listen-metrics-urls", metrics];

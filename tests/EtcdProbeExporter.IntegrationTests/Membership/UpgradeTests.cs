@@ -13,10 +13,10 @@ public sealed class UpgradeTests
     // etcd 3.7 cannot read WAL entries written by 3.5, so a snapshot must be taken in between. This flag triggers one every 20 entries.
     private static readonly string[] FrequentSnapshotFlags = ["--snapshot-count=20"];
 
-    [EtcdFact("3.6", "3.7")]
+    [ToolFact("3.5", "3.6", "3.7")]
     public async Task Upgrade_from_3_5_to_3_7_and_downgrade_to_3_6_cause_no_false_reports()
     {
-        await using var etcd = await EtcdCluster.StartAsync(arguments: FrequentSnapshotFlags, release: "3.5");
+        await using var etcd = await EtcdCluster.StartAsync(arguments: FrequentSnapshotFlags, release: "3.5", testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await WaitUntilHealthyAsync(exporter, etcd, "3.5", null);
         await using var recorder = ScrapeRecorder.Start(exporter);
@@ -31,14 +31,13 @@ public sealed class UpgradeTests
         await exporter.EventuallyAsync(s =>
                 s.Text.Samples("etcd_probe_member_downgrade_info")
                 .Count(d => d.Labels["target_version"].StartsWith("3.6", StringComparison.Ordinal)) == 3,
-            "every member reports the downgrade",
-            40);
+            "every member reports the downgrade");
         using var page = await exporter.GetAsync("/");
         (await page.Content.ReadAsStringAsync()).Should().Contain("a downgrade to etcd 3.6.0 is in progress");
         await WaitUntilHealthyAsync(exporter, etcd, "3.7", "3.6");
         await RollingRestartAsync(exporter, etcd, "3.6");
         var after = await WaitUntilHealthyAsync(exporter, etcd, "3.6", "3.6");
-        await exporter.EventuallyAsync(s => !s.Text.Samples("etcd_probe_member_downgrade_info").Any(), "the downgrade is done", 60);
+        await exporter.EventuallyAsync(s => !s.Text.Samples("etcd_probe_member_downgrade_info").Any(), "the downgrade is done");
 
         after.Violations.Should().Be(0, exporter.Log);
         after.Text.Samples("etcd_probe_member_db_quota_bytes").Should().HaveCount(3).And.OnlyContain(s => s.Value > 0);
@@ -55,8 +54,7 @@ public sealed class UpgradeTests
             member.Start();
             await exporter.EventuallyAsync(
                 s => GetVersion(s, member).StartsWith(release, StringComparison.Ordinal) && etcd.Members.All(m => s.State(m) == "healthy"),
-                $"{member.Name} is back on {release}",
-                60);
+                $"{member.Name} is back on {release}");
         }
     }
 
@@ -81,8 +79,7 @@ public sealed class UpgradeTests
                 && (storage is null ? !s.Text.Samples("etcd_probe_member_storage_info").Any()
                     : s.Text.Samples("etcd_probe_member_storage_info")
                         .Count(i => i.Labels["storage_version"].StartsWith(storage, StringComparison.Ordinal)) == 3),
-            $"all members run {release} with storage version {storage}",
-            60);
+            $"all members run {release} with storage version {storage}");
 
     private static string GetVersion(Scrape scrape, EtcdMember member) =>
         scrape.Text.Samples("etcd_probe_member_info").FirstOrDefault(s => s.Has(("etcd_endpoint", member.Endpoint)))?.Labels["version"]

@@ -24,7 +24,7 @@ public sealed class AlarmTests
         await BulkKeys.FillQuotaAsync(etcd.Members[0]);
         var during = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m => s.State(m) == "no_space" && s.Failures(m, "put", "no_space") >= 1)
-                && s.ClusterMetric("writable") == 0, "all members reject writes", 40);
+                && s.ClusterMetric("writable") == 0, "all members reject writes");
 
         during.Text.Samples("etcd_probe_member_alarm").Should().NotBeEmpty().And.OnlyContain(s => s.Labels["alarm"] == "NOSPACE");
         during.Text.Samples("etcd_probe_member_alarm").Select(s => s.Labels["alarm_member_id"]).Should()
@@ -49,14 +49,14 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again");
         after.Text.Samples("etcd_probe_member_alarm").Should().BeEmpty();
         after.Violations.Should().Be(0);
         recorder.SplitBrainStates.Should().Equal("none");
     }
 
     /// <summary>etcd reports its quota in Status responses since 3.6.</summary>
-    [EtcdTheory("3.6", "3.7")]
+    [ToolTheory("3.6", "3.7")]
     [InlineData("3.6")]
     [InlineData("3.7")]
     public async Task Put_result_is_absent_while_the_quota_guard_holds_back_puts_after_a_disarm(string release)
@@ -68,8 +68,7 @@ public sealed class AlarmTests
         await BulkKeys.FillQuotaAsync(member);
         await exporter.EventuallyAsync(
             s => s.State(member) == "no_space" && s.Success(member, "put") == 0 && s.ClusterMetric("success", ("operation", "put")) == 0,
-            "the member rejects puts",
-            40);
+            "the member rejects puts");
 
         // During an alarm, the exporter sends a put on every tenth tick. If that tick falls between the disarm and the next status, the put
         // raises the alarm again, because the database is still full. Disarm just after that tick has passed for both put probes.
@@ -101,7 +100,7 @@ public sealed class AlarmTests
 
         await RaiseAlarmAsync(etcd, "CORRUPT", ulong.Parse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture));
         var during = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.ClusterMetric("writable") == 0, "all members report the alarm", 40);
+            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.ClusterMetric("writable") == 0, "all members report the alarm");
 
         during.Text.Samples("etcd_probe_member_alarm").Should()
             .OnlyContain(s => s.Labels["alarm"] == "CORRUPT" && s.Labels["alarm_member_id"] == id);
@@ -109,8 +108,8 @@ public sealed class AlarmTests
 
         // Without hash_check_interval, the alarm causes one scan. With it, the next scan would start 15 seconds later.
         var compared = await exporter.EventuallyAsync(
-            s => s.Text.Samples("etcd_probe_cluster_cause_info").Any(c => c.Has(("cause", "data_agree"))), "the hashes match", 40);
-        await exporter.EventuallyAsync(s => CountReads(s) >= CountReads(compared) + 18, "18 more probe intervals", 60);
+            s => s.Text.Samples("etcd_probe_cluster_cause_info").Any(c => c.Has(("cause", "data_agree"))), "the hashes match");
+        await exporter.EventuallyAsync(s => CountReads(s) >= CountReads(compared) + 18, "18 more probe intervals");
         using var http = new HttpClient();
         (await http.GetStringAsync(new Uri($"http://{etcd.Members[0].Endpoint}/metrics"))).Split('\n')
             .Should().ContainSingle(line => line.StartsWith("grpc_server_started_total{grpc_method=\"HashKV\"", StringComparison.Ordinal))
@@ -118,7 +117,7 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again");
         (after.SplitBrain, after.Violations).Should().Be(("none", 0));
 
         double? CountReads(Scrape scrape) =>

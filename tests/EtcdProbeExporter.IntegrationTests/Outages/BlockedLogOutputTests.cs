@@ -13,18 +13,17 @@ public sealed class BlockedLogOutputTests
     [InlineData(true)]
     public async Task Member_with_blocked_log_output_is_read_stalled(bool isLeader)
     {
-        // Prevent an election while the other members are frozen. Raft would log it too, which would block the whole member.
-        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--election-timeout", "5000"]);
+        await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "200ms", "--probe.timeout", "2s"]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var member = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
         var others = etcd.Members.Where(m => m != member).ToList();
 
         await member.SetLogReadingAsync(false);
         await EtcdMember.FreezeForAsync(TimeSpan.FromSeconds(0.5), others); // etcd logs a read that takes this long.
 
-        var during = await exporter.EventuallyAsync(s => s.State(member) == "read_stalled", "the member is read_stalled", 60);
+        var during = await exporter.EventuallyAsync(s => s.State(member) == "read_stalled", "the member is read_stalled");
         others.Should().OnlyContain(m => during.State(m) == "healthy");
         during.ClusterMetric("failure_tolerance").Should().Be(1, "the member still participates in quorum");
         (await exporter.GetFindingsAsync()).Should().Contain(f => f.StartsWith(
@@ -32,6 +31,6 @@ public sealed class BlockedLogOutputTests
             StringComparison.Ordinal));
 
         await member.SetLogReadingAsync(true);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "the member has recovered", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "the member has recovered");
     }
 }

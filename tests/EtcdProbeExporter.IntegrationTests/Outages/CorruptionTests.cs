@@ -21,7 +21,7 @@ public sealed class CorruptionTests
         ReplaceInFile(Path.Combine(etcd.DataDirectory, corrupted.Name, "member/snap/db"), OriginalValue, CorruptedValue);
         corrupted.Start();
         await Condition.EventuallyAsync(
-            async () => await EtcdCluster.TryGetRevisionAsync(corrupted) is not null, TimeSpan.FromSeconds(20), "the member responds");
+            async () => await EtcdCluster.TryGetRevisionAsync(corrupted) is not null, TimeSpan.FromSeconds(60), "the member responds");
         var (code, checkOutput, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
         (code, errors).Should().Be((1, ""));
         checkOutput.Should().Contain("data hashes differ at revision");

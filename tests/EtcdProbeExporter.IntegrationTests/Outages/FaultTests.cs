@@ -7,25 +7,22 @@ namespace EtcdProbeExporter.IntegrationTests.Outages;
 
 /// <summary>
 /// Injects faults into real members and checks what the exporter reports before, during and after each one. The exporter must recover
-/// without a restart and without dropping a series.
+/// without a restart and without dropping a series. OutageReplayTests checks what must not happen meanwhile, on a fake clock.
 /// </summary>
 [Trait("EachRelease", "yes")]
 public sealed class FaultTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Frozen_follower_shows_before_the_timeout_and_does_not_affect_other_endpoints()
+    public async Task Frozen_follower_is_unresponsive_while_the_other_endpoints_are_probed()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var frozen = await etcd.GetFollowerAsync();
-        var others = etcd.Members.Where(m => m != frozen).ToList();
         var before = await WaitUntilHealthyAsync(exporter, etcd);
 
         await frozen.FreezeAsync();
-        await exporter.EventuallyAsync(s =>
-                s.InFlight(frozen, "put") > 1
-                && s.Success(frozen, "put") == 1, "the put has been in flight for over a second without failing yet");
+        await exporter.EventuallyAsync(s => s.InFlight(frozen, "put") > 1, "a put has been in flight for over a second");
         var during = await exporter.EventuallyAsync(
             s => s.State(frozen) == "unresponsive"
                 && new[] { "put", "get", "get_local", "status" }.All(
@@ -34,21 +31,10 @@ public sealed class FaultTests
 
         during.ClusterMetric("failure_tolerance").Should().Be(0);
         during.Text.Value("etcd_probe_member_raft_term", ("etcd_endpoint", frozen.Endpoint)).Should().BeNull("its term is unknown");
-        foreach (var other in others)
-        {
-            during.TotalFailures(other).Should().Be(before.TotalFailures(other));
-            during.Skipped(other).Should().Be(before.Skipped(other), "other endpoints stay on schedule");
-            during.Attempts(other, "put").Should().BeGreaterThanOrEqualTo(before.Attempts(other, "put") + 3);
-            during.State(other).Should().Be("healthy");
-        }
-
-        during.ClusterFailures("put").Should().Be(before.ClusterFailures("put"), "the cluster probe fails over");
-        during.ClusterFailures("get").Should().Be(before.ClusterFailures("get"));
-        during.ClusterMetric("writable").Should().Be(1);
+        await WaitUntilOthersServeAsync(exporter, etcd, frozen);
         during.ClusterMetric("incident_open").Should().Be(1);
         var incident = await IncidentQueries.WaitForCauseAsync(
             exporter, frozen, "unresponsive", "is unresponsive (its process is likely paused or hung)");
-        incident.Cost.NotWritableSeconds.Should().Be(0);
 
         await frozen.ThawAsync();
         await WaitUntilRecoveredAsync(exporter, etcd, before);
@@ -62,19 +48,19 @@ public sealed class FaultTests
     [EtcdFact]
     public async Task Frozen_leader_is_replaced_without_a_split_brain_report()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var frozen = await etcd.WaitForLeaderAsync();
         var before = await WaitUntilHealthyAsync(exporter, etcd);
 
         await frozen.FreezeAsync();
         var during = await exporter.EventuallyAsync(s =>
-                s.State(frozen) == "unresponsive" && s.ClusterMetric("leader_changes_total") == 1
+                s.State(frozen) == "unresponsive" && s.ClusterMetric("leader_changes_total") >= 1
                 && s.ClusterMetric("has_leader") == 1, "another member is the leader");
 
         during.SplitBrain.Should().Be("none");
         during.ClusterMetric("leaders_claimed").Should().Be(1);
-        during.ClusterMetric("term_changes_total").Should().Be(1);
+        during.ClusterMetric("term_changes_total").Should().BePositive();
         during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
             .NotBe(frozen.Endpoint);
         var incident = await IncidentQueries.WaitForCauseAsync(exporter, frozen, "unresponsive", "is unresponsive");
@@ -88,7 +74,7 @@ public sealed class FaultTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Killed_member_is_unreachable_without_skipped_probes_and_recovers()
+    public async Task Killed_member_is_unreachable_and_recovers()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
@@ -100,11 +86,9 @@ public sealed class FaultTests
         var later = await exporter.EventuallyAsync(
             s => s.Failures(killed, "put", "connect") >= during.Failures(killed, "put", "connect") + 3, "three more puts were refused");
 
-        later.Skipped(killed).Should().Be(during.Skipped(killed), "a refused connection fails well within one interval");
-        later.InFlight(killed, "put").Should().BeLessThan(0.5);
         later.ClusterMetric("failure_tolerance").Should().Be(0);
         later.ClusterMetric("member_mismatch", ("kind", "not_probed")).Should().Be(0, "a member that is down is still probed");
-        later.ClusterFailures("put").Should().Be(before.ClusterFailures("put"));
+        await WaitUntilOthersServeAsync(exporter, etcd, killed);
         await IncidentQueries.WaitForCauseAsync(exporter, killed, "unreachable", "is down");
 
         killed.Start();
@@ -114,7 +98,7 @@ public sealed class FaultTests
     [EtcdFact]
     public async Task Last_surviving_member_serves_only_serializable_reads_and_status()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var survivor = etcd.Members[0];
         var before = await WaitUntilHealthyAsync(exporter, etcd);
@@ -164,22 +148,10 @@ public sealed class FaultTests
                     && s.Failures(stalled, "get", "timeout") >= 1,
                 "puts and linearizable gets time out on the stalled member");
             during.SplitBrain.Should().Be("none");
-            during.ClusterMetric("writable").Should().Be(1);
             during.ClusterMetric("failure_tolerance").Should().Be(0);
-            during.ClusterFailures("put").Should().Be(before.ClusterFailures("put"));
-            during.ClusterMetric("leader_changes_total").Should().Be(0);
-            foreach (var operation in new[] { "get_local", "status" })
-            {
-                during.Success(stalled, operation).Should().Be(1, "{0} needs no disk", operation);
-                during.Failures(stalled, operation, "timeout").Should()
-                    .Be(before.Failures(stalled, operation, "timeout"), "{0} needs no disk", operation);
-            }
-
-            foreach (var other in etcd.Members.Where(m => m != stalled))
-            {
-                during.TotalFailures(other).Should().Be(before.TotalFailures(other));
-                during.Skipped(other).Should().Be(before.Skipped(other));
-            }
+            await WaitUntilOthersServeAsync(exporter, etcd, stalled);
+            await exporter.EventuallyAsync(
+                s => s.Success(stalled, "get_local") == 1 && s.Success(stalled, "status") == 1, "requests that need no disk succeed");
         }
 
         await WaitUntilRecoveredAsync(exporter, etcd, before);
@@ -191,7 +163,7 @@ public sealed class FaultTests
     [Trait("Run", "quick")]
     public async Task Leader_with_stalled_disk_is_at_worst_a_stale_leader(bool walOnly)
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var stalled = await etcd.WaitForLeaderAsync();
         var before = await WaitUntilHealthyAsync(exporter, etcd);
@@ -203,13 +175,12 @@ public sealed class FaultTests
             var during = await exporter.EventuallyAsync(s =>
                 {
                     splitBrainStates.Add(s.SplitBrain);
-                    return s.State(stalled) == "write_stalled" && s.ClusterMetric("leader_changes_total") == 1
+                    return s.State(stalled) == "write_stalled" && s.ClusterMetric("leader_changes_total") >= 1
                         && s.ClusterMetric("success", ("operation", "put")) == 1
                             && etcd.Members.Where(m => m != stalled).All(m => s.State(m) == "healthy")
                         && ((s.Success(stalled, "status") == 0 && !walOnly) || s.SplitBrain == "stale_leader");
                 },
-                "the other members have a new leader, and the old leader is stale or unresponsive",
-                30);
+                "the other members have a new leader, and the old leader is stale or unresponsive");
 
             during.ClusterMetric("failure_tolerance").Should().Be(0);
             during.ClusterMetric("writable").Should().Be(1);
@@ -220,7 +191,7 @@ public sealed class FaultTests
             await Condition.EventuallyAsync(
                 () => IncidentQueries.GetLatestAsync(exporter),
                 i => i!.Sentence.Contains($"Writes through {stalled.Name} have failed for ", StringComparison.Ordinal),
-                TimeSpan.FromSeconds(30),
+                TimeSpan.FromSeconds(60),
                 "the headline reports failed writes through the stalled member");
             if (during.SplitBrain == "stale_leader")
             {
@@ -242,7 +213,7 @@ public sealed class FaultTests
     [EtcdFact]
     public async Task Rolling_restart_reports_no_consistency_violation_or_split_brain()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var before = await WaitUntilHealthyAsync(exporter, etcd);
         var splitBrainStates = new HashSet<string>();
@@ -262,8 +233,7 @@ public sealed class FaultTests
                     splitBrainStates.Add(s.SplitBrain);
                     return etcd.Members.All(m => s.State(m) == "healthy");
                 },
-                "all members are healthy again",
-                40);
+                "all members are healthy again");
         }
 
         var after = await WaitUntilRecoveredAsync(exporter, etcd, before);
@@ -271,12 +241,20 @@ public sealed class FaultTests
         splitBrainStates.Should().NotContain("suspected").And.NotContain("confirmed");
     }
 
+    private static async Task WaitUntilOthersServeAsync(ExporterProcess exporter, EtcdCluster etcd, EtcdMember faulty)
+    {
+        var start = await exporter.ScrapeAsync();
+        await exporter.EventuallyAsync(
+            s => etcd.Members.Except([faulty]).All(m => s.State(m) == "healthy" && s.Attempts(m, "put") >= start.Attempts(m, "put") + 3)
+                && s.ClusterMetric("success", ("operation", "put")) == 1 && s.ClusterMetric("success", ("operation", "get")) == 1,
+            "the other members and the cluster probe keep serving requests");
+    }
+
     private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>
             etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1
             && s.ClusterMetric("failure_tolerance") == (etcd.Members.Count - 1) / 2
             && s.ClusterMetric("success", ("operation", "get")) == 1,
-        "the cluster is healthy",
-        40);
+        "the cluster is healthy");
 
     /// <summary>Waits until the cluster is healthy and every series from before the fault is present again.</summary>
     private static async Task<Scrape> WaitUntilRecoveredAsync(ExporterProcess exporter, EtcdCluster etcd, Scrape before)

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Outages;
@@ -11,43 +12,38 @@ namespace EtcdProbeExporter.IntegrationTests.Outages;
 [Trait("EachRelease", "yes")]
 public sealed class PartitionTests
 {
-    [RootFact("ip")]
+    [RootFact("ip", "nft")]
     public async Task Partitioned_leader_is_never_reported_as_split_brain()
     {
-        await using var etcd = await NamespacedCluster.StartAsync();
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "1s", "--probe.timeout", "3s"]);
-        string GetState(Scrape scrape, string endpoint) =>
-            scrape.Text.Samples("etcd_probe_endpoint_state")
-                .Single(s => s.Has(("etcd_endpoint", endpoint)) && s.Value == 1).Labels["state"];
-        bool AreAllHealthy(Scrape scrape) => etcd.Endpoints.All(e => GetState(scrape, e) == "healthy");
+        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true, testsElections: true);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        bool AreAllHealthy(Scrape scrape) => etcd.Members.All(m => scrape.State(m) == "healthy");
         await exporter.EventuallyAsync(AreAllHealthy, "all members are healthy");
         var oldLeader = await etcd.WaitForLeaderAsync();
         await using var recorder = ScrapeRecorder.Start(exporter);
 
-        await etcd.PartitionAsync(oldLeader);
+        await NamespaceNetwork.PartitionAsync(oldLeader.Namespace!);
         var during = await exporter.EventuallyAsync(
-            s => etcd.Endpoints.All(e => GetState(s, e) == (e == etcd.Endpoints[oldLeader] ? "no_leader" : "healthy"))
+            s => etcd.Members.All(m => s.State(m) == (m == oldLeader ? "no_leader" : "healthy"))
                 && s.Text.Samples("etcd_probe_cluster_leader_info")
-                    .Any(l => l.Labels["leader_endpoint"] is { Length: > 0 } current && current != etcd.Endpoints[oldLeader])
+                    .Any(l => l.Labels["leader_endpoint"] is { Length: > 0 } current && current != oldLeader.Endpoint)
                 && s.ClusterMetric("writable") == 1, // The first write can succeed a tick after the new leader is known.
-            "the other members follow a new leader and accept writes, and the old leader has stepped down",
-            40);
+            "the other members follow a new leader and accept writes, and the old leader has stepped down");
 
         during.ClusterMetric("failure_tolerance").Should().Be(0);
         during.ClusterMetric("leaders_claimed").Should().Be(1);
 
         var incident = await Condition.EventuallyAsync(
             () => IncidentQueries.GetLatestAsync(exporter),
-            i => i?.Cause.Endpoint == etcd.Endpoints[oldLeader]
+            i => i?.Cause.Endpoint == oldLeader.Endpoint
                 && Regex.IsMatch(i.Sentence, @"^m[0-9] has no leader\. .*Writes through m[0-9] have failed for "),
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "the incident names the partitioned member and reports failed writes through it");
-        incident!.Cost.Endpoints.Should().Contain(e => e.Endpoint == etcd.Endpoints[oldLeader]);
+        incident!.Cost.Endpoints.Should().Contain(e => e.Endpoint == oldLeader.Endpoint);
 
-        await etcd.HealAsync(oldLeader);
+        await NamespaceNetwork.RestoreAsync(oldLeader.Namespace!);
         var after = await exporter.EventuallyAsync(
-            s => AreAllHealthy(s) && s.SplitBrain == "none" && s.ClusterMetric("term_spread") == 0, "the cluster has recovered", 60);
+            s => AreAllHealthy(s) && s.SplitBrain == "none" && s.ClusterMetric("term_spread") == 0, "the cluster has recovered");
 
         after.Violations.Should().Be(0);
         after.ClusterMetric("failure_tolerance").Should().Be(1);
@@ -60,7 +56,7 @@ public sealed class PartitionTests
     [EtcdFact("strace")]
     public async Task Disk_stall_during_an_election_is_not_misclassified_as_a_partition()
     {
-        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--pre-vote=false"]);
+        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--pre-vote=false"], testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "2s"]);
         var member = await etcd.GetFollowerAsync();
@@ -76,19 +72,19 @@ public sealed class PartitionTests
         {
             sinceLastElection.Start();
             await Condition.EventuallyAsync(
-                () => Task.FromResult(HasStoppedCampaigning()), hasStopped => hasStopped, TimeSpan.FromSeconds(30),
+                () => Task.FromResult(HasStoppedCampaigning()), hasStopped => hasStopped, TimeSpan.FromSeconds(60),
                 "the member stops campaigning");
             others.ForEach(other => other.Start());
 
             var during = await exporter.EventuallyAsync(
-                s => HasSeries(s, "etcd_probe_endpoint_cause_info", "cause", "disk_hangs"), "the cause is disk_hangs", 40);
+                s => HasSeries(s, "etcd_probe_endpoint_cause_info", "cause", "disk_hangs"), "the cause is disk_hangs");
             HasSeries(during, "etcd_probe_endpoint_state", "state", "write_stalled").Should().BeTrue();
             during.Text.Samples("etcd_probe_member_has_leader").Single(s => s.Has(("etcd_endpoint", member.Endpoint))).Value.Should().Be(0);
             var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]);
             check.Output.Should().Contain($"{member.Name} cannot write its WAL to disk");
         }
 
-        await exporter.EventuallyAsync(s => HasSeries(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member has recovered", 60);
+        await exporter.EventuallyAsync(s => HasSeries(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member has recovered");
 
         // The member becomes a candidate every one or two seconds, until persisting a term hangs.
         bool HasStoppedCampaigning()

@@ -17,11 +17,11 @@ public sealed class ProxyWithFrozenMemberTests
         await NonMemberEndpointTests.WaitUntilListeningAsync(endpoint);
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", endpoint, "--probe.interval", "500ms", "--probe.timeout", "2s"]);
-        await exporter.EventuallyAsync(s => s.State(endpoint) == "healthy" && s.ClusterAttempts("put") >= 3, "the proxy is healthy", 60);
+        await exporter.EventuallyAsync(s => s.State(endpoint) == "healthy" && s.ClusterAttempts("put") >= 3, "the proxy is healthy");
 
         await (await etcd.GetFollowerAsync()).FreezeAsync();
 
-        await exporter.EventuallyAsync(s => s.State(endpoint) != "healthy", "requests time out", 40);
+        await exporter.EventuallyAsync(s => s.State(endpoint) != "healthy", "requests time out");
         await Condition.ThroughoutAsync(TimeSpan.FromSeconds(15), async () =>
         {
             var scrape = await exporter.ScrapeAsync();

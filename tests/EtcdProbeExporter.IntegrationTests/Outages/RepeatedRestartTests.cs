@@ -27,6 +27,6 @@ public sealed class RepeatedRestartTests
         (await exporter.GetFindingsAsync()).Should()
             .Contain(f => f.Contains("gone down repeatedly", StringComparison.Ordinal) || f.Contains("flapping", StringComparison.Ordinal));
 
-        Task WaitForStateAsync(string state) => exporter.EventuallyAsync(s => s.State(member) == state, $"the member is {state}", 60);
+        Task WaitForStateAsync(string state) => exporter.EventuallyAsync(s => s.State(member) == state, $"the member is {state}");
     }
 }

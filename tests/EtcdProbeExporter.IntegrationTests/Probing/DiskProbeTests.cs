@@ -17,7 +17,7 @@ public sealed class DiskProbeTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [EtcdFact("strace")]
+    [ToolFact("strace")]
     public async Task Hung_disk_is_reported_and_does_not_block_etcd_probes()
     {
         await using var exporter = await StartAsync();
@@ -41,21 +41,21 @@ public sealed class DiskProbeTests : IDisposable
         Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
-    [EtcdFact("strace")]
+    [ToolFact("strace")]
     public async Task Slow_disk_shows_in_the_histogram_and_in_a_finding()
     {
         await using var exporter = await StartAsync();
 
         await using (await SyscallDelay.StartAsync(exporter.ProcessId, "fdatasync", TimeSpan.FromMilliseconds(50)))
         {
-            await exporter.EventuallyAsync(s => CountWritesAbove(s, "0.05") > 2, "three writes took longer than the injected delay", 60);
+            await exporter.EventuallyAsync(s => CountWritesAbove(s, "0.05") > 2, "three writes took longer than the injected delay");
         }
 
         (await GetDiskFindingAsync(exporter)).Should().StartWith("info EtcdWalFsyncSlow: the disk on the exporter's node (")
             .And.Contain("slow: ");
     }
 
-    [EtcdFact("strace")]
+    [ToolFact("strace")]
     public async Task Exporter_exits_on_SIGTERM_while_its_disk_is_hung()
     {
         await using var exporter = await StartAsync();
@@ -69,7 +69,7 @@ public sealed class DiskProbeTests : IDisposable
             // Every thread exits except the hung one, which strace holds just as the kernel would.
             await Condition.EventuallyAsync(
                 async () => (await File.ReadAllTextAsync($"/proc/{exporter.ProcessId}/stat")).Contains(") Z ", StringComparison.Ordinal),
-                TimeSpan.FromSeconds(20),
+                TimeSpan.FromSeconds(60),
                 "the process has exited");
         }
 

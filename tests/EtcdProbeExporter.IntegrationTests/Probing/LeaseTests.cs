@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
-using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Probing;
@@ -14,21 +14,19 @@ public sealed class LeaseTests
     [RootFact("ip", "nft")]
     public async Task Followers_that_cannot_forward_renewals_are_healthy_but_report_not_renewed()
     {
-        await using var etcd = await NamespacedCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true);
         var leader = await etcd.WaitForLeaderAsync();
-        await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "1s", "--probe.timeout", "2s"]);
-        string? GetLeaseProblem(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_lease_info")
-            .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Labels["trouble"];
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
+        string? GetLeaseProblem(Scrape scrape, EtcdMember member) => scrape.Text.Samples("etcd_probe_endpoint_lease_info")
+            .SingleOrDefault(s => s.Has(("etcd_endpoint", member.Endpoint)))?.Labels["trouble"];
 
         await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_success").Count(o => o.Has(("operation", "lease")) && o.Value == 1) == 3, "leases are renewed");
 
-        await etcd.DropLeaseRenewalsAsync(leader);
+        await NamespaceNetwork.DropAsync(leader.Namespace!, "peer0", ["in"], NamespaceNetwork.LeaseRenewalMatch);
         var during = await exporter.EventuallyAsync(
-            s => Enumerable.Range(0, 3).All(i => GetLeaseProblem(s, i) == (i == leader ? null : "not_renewed")),
-            "only the leader renews leases",
-            60);
+            s => etcd.Members.All(m => GetLeaseProblem(s, m) == (m == leader ? null : "not_renewed")),
+            "only the leader renews leases");
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
@@ -36,8 +34,8 @@ public sealed class LeaseTests
             .HaveCount(2).And.OnlyContain(f => f.Contains(
                 " is not renewing leases, although it accepts writes: keep-alives fail (timeout after 2", StringComparison.Ordinal));
 
-        await etcd.ClearPacketFiltersAsync(leader);
-        await exporter.EventuallyAsync(s => Enumerable.Range(0, 3).All(i => GetLeaseProblem(s, i) is null), "leases are renewed again", 60);
+        await NamespaceNetwork.RestoreAsync(leader.Namespace!);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => GetLeaseProblem(s, m) is null), "leases are renewed again");
     }
 
     [EtcdFact]
@@ -49,12 +47,12 @@ public sealed class LeaseTests
         var leases = await Condition.EventuallyAsync(
             () => ListLeasesAsync(etcd),
             l => l.Count == 6,
-            TimeSpan.FromSeconds(20),
+            TimeSpan.FromSeconds(60),
             "each endpoint has one renewed lease and one that is left to expire");
 
         foreach (var lease in leases)
         {
-            await RunEtcdctlAsync(etcd, "lease", "revoke", lease);
+            await etcd.EtcdctlAsync(["lease", "revoke", lease]);
         }
 
         await exporter.EventuallyAsync(
@@ -63,17 +61,12 @@ public sealed class LeaseTests
             "the revoked leases are reported as ended_early");
         (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("warning EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
             .HaveCount(3);
-        await Condition.EventuallyAsync(() => ListLeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(20), "new leases are granted");
+        await Condition.EventuallyAsync(() => ListLeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(60), "new leases are granted");
 
         (await exporter.StopAsync()).Should().Be(0);
         (await ListLeasesAsync(etcd)).Should().BeEmpty();
     }
 
     private static async Task<IReadOnlyList<string>> ListLeasesAsync(EtcdCluster etcd) =>
-        [.. (await RunEtcdctlAsync(etcd, "lease", "list")).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
-
-    private static Task<string> RunEtcdctlAsync(EtcdCluster etcd, params string[] arguments) => RunningProcess.RunAsync(
-        EtcdRelease.UnderTest.Etcdctl,
-        ["--endpoints", etcd.Endpoints, .. arguments],
-        new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
+        [.. (await etcd.EtcdctlAsync(["lease", "list"])).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
 }

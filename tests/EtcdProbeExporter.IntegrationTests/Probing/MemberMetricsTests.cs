@@ -3,6 +3,7 @@ using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Load;
+using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Probing;
@@ -21,12 +22,9 @@ public sealed class MemberMetricsTests
         await using var third = await etcd.Members[2].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
 
         // etcd records the first peer RTT five seconds after it starts.
-        var (code, output, _) = await Condition.EventuallyAsync(
-            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]),
-            run => GetFigures(run.Output).All(member => member.ValueKind == JsonValueKind.Object
-                && member.GetProperty("peer_round_trip_p99_seconds").ValueKind == JsonValueKind.Number),
-            TimeSpan.FromSeconds(60),
-            "all members report a peer RTT");
+        await Task.WhenAll(etcd.Members.Select(m => WaitForMetricAsync(m, "etcd_network_peer_round_trip_time_seconds_count", above: 0)));
+
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]);
 
         code.Should().Be(1);
         output.Should().Contain("WAL fsync is slow on all members").And.Contain("puts through");
@@ -37,6 +35,7 @@ public sealed class MemberMetricsTests
             string[] others = ["window_seconds", "cpu_cores", "resident_memory_bytes", "writes_per_second", "open_files", "max_open_files"];
             others.Should().AllSatisfy(name => member.GetProperty(name).GetDouble().Should().BePositive(name));
             member.GetProperty("leader_changes").ValueKind.Should().Be(JsonValueKind.Number);
+            member.GetProperty("peer_round_trip_p99_seconds").ValueKind.Should().Be(JsonValueKind.Number);
         });
     }
 
@@ -46,12 +45,11 @@ public sealed class MemberMetricsTests
     {
         await using var etcd = await EtcdCluster.StartAsync(1, ["--quota-backend-bytes", "20971520"]);
         await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", 170, new string('x', 100_000));
+        await WaitForMetricAsync(etcd.Members[0], "etcd_mvcc_db_total_size_in_use_in_bytes", above: 170 * 100_000);
 
-        await Condition.EventuallyAsync(
-            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]),
-            run => run.Output.Contains("\"not_compacted\"", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(20),
-            "the cause is not_compacted");
+        var (_, output, _) = await ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]);
+
+        output.Should().Contain("\"not_compacted\"");
     }
 
     /// <summary>Such a member responds only to MemberList, so check never learns what kind of server it is.</summary>
@@ -63,12 +61,13 @@ public sealed class MemberMetricsTests
         await using var hang = await member.DelayBackendFsyncAsync(TimeSpan.FromMinutes(5));
         await etcd.EtcdctlAsync(["put", "a", "b"], etcd.Members.First(other => other != member).Endpoint);
 
-        var (_, output, _) = await Condition.EventuallyAsync(
-            () => ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]),
-            run => run.Output.Contains("\"kind\": null", StringComparison.Ordinal),
-            TimeSpan.FromSeconds(60),
-            "Status is blocked");
+        await Condition.EventuallyAsync(
+            async () => await EtcdCluster.TryGetRevisionAsync(member) is null, TimeSpan.FromSeconds(60), "Status is blocked");
 
+        var (_, output, _) = await ExporterProcess.RunAsync(
+            ["check", "-o", "json", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]);
+
+        output.Should().Contain("\"kind\": null");
         GetFigures(output).Should().HaveCount(3).And.OnlyContain(figures => figures.ValueKind == JsonValueKind.Object, output);
     }
 
@@ -103,7 +102,7 @@ public sealed class MemberMetricsTests
                 return GetFigures(await exporter.GetPageAsync("/api/v1/status")) is [{ ValueKind: JsonValueKind.Object } member]
                     && member.GetProperty("window_seconds") is { ValueKind: JsonValueKind.Number } window && window.GetDouble() > 9;
             },
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "the window grows");
     }
 
@@ -119,6 +118,12 @@ public sealed class MemberMetricsTests
         code.Should().Be(0, output);
         output.Should().Contain("HTTP 404").And.Contain("metrics_url");
     }
+
+    private static Task WaitForMetricAsync(EtcdMember member, string metric, double above) => Condition.EventuallyAsync(
+        async () => ExpositionText.Parse(await PlainHttp.TryGetAsync($"http://{member.Endpoint}/metrics", TimeSpan.FromSeconds(10)) ?? "")
+            .Samples(metric).Any(sample => sample.Value > above),
+        TimeSpan.FromSeconds(60),
+        $"{metric} of {member.Name} exceeds {above}");
 
     private static List<JsonElement> GetFigures(string status) =>
     [

@@ -95,7 +95,7 @@ public sealed class ProbeHistoryTests
 
         await exporter.EventuallyAsync(
             s => s.State(follower) == "write_stalled" && s.StallLocation(follower) is not null && s.ClusterMetric("writable") == 1,
-            "the follower is stalled", 40);
+            "the follower is stalled");
     }
 
     [EtcdFact]

@@ -17,7 +17,7 @@ public sealed class ProbeWriteTests
         var revision = await etcd.GetRevisionAsync();
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", configuration.Path]);
 
-        var after = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 10), "ten seconds of puts", 30);
+        var after = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 10), "ten seconds of puts");
 
         etcd.Members.Should().OnlyContain(m => after.Success(m, "put") == 1 && after.TotalFailures(m) == 0);
         (await etcd.GetRevisionAsync()).Should().Be(revision);
@@ -32,7 +32,7 @@ public sealed class ProbeWriteTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 5), "several probes have run", 30);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 5), "several probes have run");
 
         var keys = (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""])).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
@@ -65,8 +65,8 @@ public sealed class ProbeWriteTests
         double CountPuts(Scrape s) =>
             etcd.Members.Sum(m => s.Attempts(m, "put")) + (s.ClusterMetric("attempts_total", ("operation", "put")) ?? 0);
         double GetRaftIndex(Scrape s) => s.Text.Samples("etcd_probe_member_raft_index").Max(x => x.Value);
-        var first = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 2), "two puts have run", 30);
-        var last = await exporter.EventuallyAsync(s => CountPuts(s) >= CountPuts(first) + 40, "ten more probe intervals have passed", 30);
+        var first = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 2), "two puts have run");
+        var last = await exporter.EventuallyAsync(s => CountPuts(s) >= CountPuts(first) + 40, "ten more probe intervals have passed");
 
         // The indexes come from the latest status, which can be one interval old. Only the probes write to this cluster.
         (GetRaftIndex(last) - GetRaftIndex(first)).Should().BeInRange(40 - 8, CountPuts(last) - CountPuts(first) + 8);

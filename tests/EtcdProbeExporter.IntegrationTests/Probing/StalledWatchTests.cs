@@ -23,15 +23,14 @@ public sealed class StalledWatchTests
         bool AreAllHealthy(Scrape s) => GetProxyState(s) == "healthy" && others.All(m => s.State(m) == "healthy");
         double CountDeliveredEvents(Scrape s) =>
             s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", proxy.Endpoint)) ?? 0;
-        await exporter.EventuallyAsync(s => AreAllHealthy(s) && CountDeliveredEvents(s) >= 2, "events arrive through the proxy", 60);
+        await exporter.EventuallyAsync(s => AreAllHealthy(s) && CountDeliveredEvents(s) >= 2, "events arrive through the proxy");
 
         proxy.DropWatchResponses();
 
         var during = await exporter.EventuallyAsync(
             s => GetProxyState(s) == "watch_stalled"
                 && s.Text.Value("etcd_probe_success", ("etcd_endpoint", proxy.Endpoint), ("operation", "put")) == 1,
-            "the endpoint is watch_stalled while puts succeed",
-            40);
+            "the endpoint is watch_stalled while puts succeed");
         during.ClusterMetric("failure_tolerance").Should().Be(1);
         others.Should().OnlyContain(m => during.State(m) == "healthy");
         var summary = $"critical EtcdWatchStalled: {proxy.Endpoint} (m0) is not delivering watch events (watch_stalled): ";
@@ -39,6 +38,6 @@ public sealed class StalledWatchTests
             && f.Contains("the last ", StringComparison.Ordinal) && f.Contains("puts and gets succeed", StringComparison.Ordinal));
 
         proxy.ResumeWatches();
-        await exporter.EventuallyAsync(AreAllHealthy, "watch events arrive again", 60);
+        await exporter.EventuallyAsync(AreAllHealthy, "watch events arrive again");
     }
 }

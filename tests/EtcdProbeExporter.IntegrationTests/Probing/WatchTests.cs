@@ -17,7 +17,7 @@ public sealed class WatchTests
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
         var scrape =
-            await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 5), "five events per endpoint", 40);
+            await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 5), "five events per endpoint");
 
         foreach (var member in etcd.Members)
         {
@@ -34,7 +34,7 @@ public sealed class WatchTests
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
         var frozen = await etcd.GetFollowerAsync();
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive");
 
         await frozen.FreezeAsync();
         var during = await exporter.EventuallyAsync(s => s.Failures(frozen, "watch", "timeout") >= 3, "watch events time out");
@@ -49,19 +49,19 @@ public sealed class WatchTests
         await frozen.ThawAsync();
         await exporter.EventuallyAsync(
             s => s.Success(frozen, "watch") == 1 && CountDeliveredEvents(s, frozen) > CountDeliveredEvents(during, frozen) + 2,
-            "watch events arrive again", 40);
+            "watch events arrive again");
     }
 
     [EtcdFact]
     public async Task Watch_resumes_after_a_leader_kill_and_a_compaction()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive");
         var killed = await etcd.WaitForLeaderAsync();
 
         await killed.KillAsync();
-        var down = await exporter.EventuallyAsync(s => CountWatchFailures(s, killed) >= 2, "its watch probe fails", 40);
+        var down = await exporter.EventuallyAsync(s => CountWatchFailures(s, killed) >= 2, "its watch probe fails");
         down.Failures(killed, "watch", "connect").Should().BeGreaterThan(0, "the failure reason is that of the broken stream");
 
         // While the member is down, compact the revisions from which its watch would resume.
@@ -73,26 +73,25 @@ public sealed class WatchTests
         await exporter.EventuallyAsync(s =>
                 etcd.Members.All(
                     m => s.Success(m, "watch") == 1 && CountDeliveredEvents(s, m) > CountDeliveredEvents(down, m) + 2),
-                "events arrive through all endpoints again", 40);
+                "events arrive through all endpoints again");
     }
 
     [EtcdFact]
     public async Task Watch_resumes_from_the_lower_revision_after_a_restore()
     {
-        await using var etcd = await EtcdCluster.StartAsync();
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: true);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await using var recorder = ScrapeRecorder.Start(exporter);
         var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
         await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "ahead of the snapshot", 300);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 2), "watch events arrive");
         await ClusterRestore.RestoreAsync(etcd, snapshot);
         var restored = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         var restoredRevision = await etcd.GetRevisionAsync();
         await exporter.EventuallyAsync(
             s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= CountDeliveredEvents(restored, m) + 3 && s.Success(m, "watch") == 1),
-            "watch events arrive again",
-            40);
+            "watch events arrive again");
 
         (await etcd.GetRevisionAsync()).Should()
             .BeLessThan(restoredRevision + 200, "the test must finish before the revision catches up with the one from before the restore");

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 using FluentAssertions.Execution;
 using Xunit.Abstractions;
@@ -29,30 +30,33 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public static TheoryData<string> Outages { get; } =
         [.. ScorecardRow.All.Where(row => row.Page is not null).Select(row => row.Scenario)];
 
-    [EtcdTheory("promtool")]
+    [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
+    [Trait("Run", "quick")]
     public async Task Scenario_pages_on_time_or_not_at_all(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var alerts = await ReplayAsync(row, [Deployment.OneExporter, Deployment.SlowScrapes]);
+        var alerts = await ReplayAsync(row, [Deployment.OneExporter]);
 
         using var allFailures = new AssertionScope();
         var pages = AssertRow(row, Deployment.OneExporter, alerts);
-        var slowPages = AssertRow(row, Deployment.SlowScrapes, alerts);
         var expected = row.Page is null ? "no page" : $"{row.Page.Alert} within {row.Page.DeadlineSeconds}s";
-        (await File.ReadAllLinesAsync(Path.Combine(Repository.Root, "docs", "accuracy.md")))
-            .Where(line => line.StartsWith($"| {row.Description} |", StringComparison.Ordinal)).Should()
-            .Equal($"| {row.Description} | {expected} | {FormatFirst(pages)} | {FormatFirst(slowPages)} |");
+        ReadPublishedRow(row).Should().StartWith($"| {row.Description} | {expected} | {FormatFirst(pages)} |");
+        if (row.OtherPages is { } others)
+        {
+            pages.Select(page => page.Name).Should().BeEquivalentTo([row.Page!.Alert, .. others], "no other alert may page");
+        }
     }
 
-    [EtcdTheory("promtool")]
+    [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
     public async Task Scenario_has_the_same_result_in_every_deployment(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var alerts = await ReplayAsync(row, [Deployment.OneExporter, .. Deployment.Others]);
+        var alerts = await ReplayAsync(row, [Deployment.OneExporter, Deployment.SlowScrapes, .. Deployment.Others]);
 
         using var allFailures = new AssertionScope();
+        ReadPublishedRow(row).Should().EndWith($"| {FormatFirst(AssertRow(row, Deployment.SlowScrapes, alerts))} |");
         var baseline = AssertRow(row, Deployment.OneExporter, alerts);
         foreach (var deployment in Deployment.Others)
         {
@@ -65,7 +69,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         }
     }
 
-    [EtcdTheory("promtool")]
+    [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Outages))]
     public async Task Outage_pages_at_most_30s_later_with_an_older_exporter(string scenario)
     {
@@ -82,6 +86,9 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     }
 
     public void Dispose() => _directory.Delete(recursive: true);
+
+    private static string ReadPublishedRow(ScorecardRow row) => File.ReadLines(Path.Combine(Repository.Root, "docs", "accuracy.md"))
+        .Single(line => line.StartsWith($"| {row.Description} |", StringComparison.Ordinal));
 
     private static string FormatFirst(List<FiredAlert> pages) =>
         pages.Count == 0 ? "none" : $"{(int)pages.Min(page => page.After).TotalSeconds}s";

@@ -5,11 +5,9 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// <summary>Runs the rule tests in rules/tests with promtool.</summary>
 internal static class Promtool
 {
-    /// <summary>The promtool of the oldest supported Prometheus, as pinned in eng/tools.txt.</summary>
-    public static string Oldest => Path.Combine(Repository.Root, "artifacts/promtool-old/usr/bin/promtool");
+    public static string Oldest => Tools.GetUnpackedPath(Tools.OldestPromtool);
 
-    /// <summary>The promtool of Prometheus 3, as pinned in eng/tools.txt.</summary>
-    public static string Newest => Path.Combine(Repository.Root, "artifacts/promtool-new/usr/bin/promtool");
+    public static string Newest => Tools.GetUnpackedPath(Tools.NewestPromtool);
 
     public static string TestsDirectory => Path.Combine(Repository.Root, "rules", "tests");
 
@@ -21,7 +19,7 @@ internal static class Promtool
         [.. Directory.GetFiles(TestsDirectory, "*.test.yml").Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
 
     /// <summary>Returns promtool's output, or throws if a test fails.</summary>
-    public static Task<string> TestRulesAsync(string promtool, string file) =>
+    public static Task<string> TestRulesAsync(string promtool, params IEnumerable<string> files) =>
         // promtool spends much of its time on garbage collection, although its heap is small.
-        RunningProcess.RunAsync("env", ["GOGC=400", promtool, "test", "rules", file], timeout: TimeSpan.FromMinutes(30));
+        RunningProcess.RunAsync("env", ["GOGC=400", promtool, "test", "rules", .. files], timeout: TimeSpan.FromMinutes(30));
 }

@@ -1,15 +1,32 @@
+using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
-/// <summary>Runs the rule tests as shipped, with the oldest supported promtool.</summary>
+/// <summary>
+/// Runs the rule tests with the oldest supported promtool. A full run uses the files as shipped. Otherwise, each test loads only the rules
+/// that it depends on, which is several times faster.
+/// </summary>
+[Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class PromtoolRuleTests
 {
     public static TheoryData<string> TestFiles { get; } = Promtool.GetTestFiles();
 
-    [EtcdTheory("promtool")]
+    [ToolTheory(Tools.OldestPromtool)]
     [MemberData(nameof(TestFiles))]
-    public async Task Rule_tests_pass(string file) =>
-        (await Promtool.TestRulesAsync(Promtool.Oldest, Path.Combine(Promtool.TestsDirectory, file))).Should().Contain("SUCCESS");
+    public async Task Rule_tests_pass(string file)
+    {
+        var (path, directory) = (Path.Combine(Promtool.TestsDirectory, file), Directory.CreateTempSubdirectory("rule-tests-"));
+        try
+        {
+            var files = TestEffort.IsFullRun ? [path] : RuleTestSplitter.Split(path, directory.FullName);
+
+            (await Promtool.TestRulesAsync(Promtool.Oldest, files)).Should().Contain("SUCCESS");
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
 }

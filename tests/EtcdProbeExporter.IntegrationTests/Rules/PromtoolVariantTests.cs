@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
@@ -11,7 +12,7 @@ public sealed class PromtoolVariantTests
 {
     public static TheoryData<string> TestFiles { get; } = Promtool.GetTestFiles();
 
-    [EtcdTheory("promtool")]
+    [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(TestFiles))]
     public async Task Rule_tests_pass_in_other_deployments(string file)
     {

@@ -11,20 +11,20 @@ public sealed class RulesTests
 
     public static TheoryData<string> Promtools { get; } = [Promtool.Oldest, Promtool.Newest];
 
-    [EtcdTheory("promtool")]
+    [ToolTheory(Tools.OldestPromtool, Tools.NewestPromtool)]
     [MemberData(nameof(Promtools))]
     [Trait("Run", "quick")]
     public async Task Rules_pass_all_promtool_lints(string promtool) =>
         await RunningProcess.RunAsync(
             promtool, ["check", "rules", "--lint=all", "--lint-fatal", .. Directory.GetFiles(RulesDirectory, "*.rules.yml")]);
 
-    [EtcdFact("amtool")]
+    [ToolFact("amtool")]
     [Trait("Run", "quick")]
     public async Task Alertmanager_config_passes_amtool_check() =>
         (await RunningProcess.RunAsync("amtool", ["check-config", Path.Combine(RulesDirectory, "alertmanager.yml")])).Should()
             .Contain("SUCCESS");
 
-    [EtcdTheory("amtool", "promtool")]
+    [ToolTheory("amtool", "promtool")]
     [InlineData("cluster_labels=etcd_cluster,cluster", "EtcdQuorumLost.for=0s")]
     [InlineData("cluster_labels=cluster, etcd_cluster,region,cluster", "severity.critical=page", "object_labels=release=a")]
     [InlineData("probe_selector=job=~\"a|b\"", "etcd_selector=env!=\"x\"", "scrape_interval=2m", "runbook_url=http://a/{name}?x=1#y")]
@@ -46,7 +46,7 @@ public sealed class RulesTests
         }
     }
 
-    [EtcdTheory("amtool")]
+    [ToolTheory("amtool")]
     [InlineData("pager", "alertname=EtcdQuorumLost", "severity=critical", "etcd_cluster=a")]
     [InlineData("pager", "alertname=EtcdWalFsyncSlow", "severity=critical", "instance=a:2379")]
     [InlineData("tickets", "alertname=EtcdWalFsyncSlow", "severity=warning", "instance=a:2379")]

@@ -7,6 +7,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 internal sealed record ScorecardRow(string Scenario, string Description, RequiredPage? Page = null)
 {
     private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
+    private const string AnyAlert = ".";
     private const string DisruptsMember = @"(^|\. )(Stop|Restart|Replace) member";
 
     private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60, "disk", "^(Start|Restart|Replace|Wait)");
@@ -17,8 +18,12 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 
     public static IReadOnlyList<ScorecardRow> All { get; } =
     [
-        new("hung-follower-disk", "A follower's disk hangs", HungDisk),
-        new("hung-leader-disk", "The leader's disk hangs", HungDisk),
+        new("hung-follower-disk", "A follower's disk hangs", HungDisk) { OtherPages = ["EtcdEndpointWriteStalled"] },
+        new("hung-leader-disk", "The leader's disk hangs", HungDisk)
+        {
+            OtherPages = ["EtcdEndpointWriteStalled"],
+            MustNotFire = "EtcdSplitBrain",
+        },
         new(
             "slow-disks",
             "fdatasync takes 8s on the leader and 1s on both followers",
@@ -30,6 +35,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         },
         new("stall-every-minute", "fdatasync takes 600 ms on one follower for 10s each minute", SlowDisk)
         {
+            OtherPages = ["EtcdBackendCommitSlow"],
             Exceptions = { [Deployment.WithoutMemberMetrics] = null },
         },
 
@@ -86,9 +92,10 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("disk-hiccup", "fdatasync takes 600 ms on one follower for 10s, once"),
         new("short-disk-hang", "A follower's disk hangs for 19s, once") { MustNotFire = "EtcdProbeExporterIsolated" },
         new("commits-below-threshold", "Every backend commit takes 140 ms"),
-        new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = "EtcdFrequentLeaderChanges" },
-        new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = "EtcdFrequentLeaderChanges" },
+        new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
+        new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("one-member-down", "The leader is killed and stays down") { MustWarn = "EtcdEndpointDown" },
+        new("one-member-frozen", "A follower is frozen"),
         new("defragmentation", "A defragmentation blocks a follower for 30s"),
         new("rolling-defragmentation", "Defragmentations block each member for 60s, 38s apart, the leader last")
         {
@@ -121,6 +128,9 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 
     /// <summary>Turns a series of the recording into those of the scenario.</summary>
     public Func<RecordedSeries, IEnumerable<RecordedSeries>> Edit { get; init; } = series => [series];
+
+    /// <summary>The only other alerts that page with one exporter, or null if the row does not limit them.</summary>
+    public string[]? OtherPages { get; init; }
 
     public string? MustWarn { get; init; }
 

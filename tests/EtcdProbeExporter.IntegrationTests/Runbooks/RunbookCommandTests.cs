@@ -113,7 +113,7 @@ public sealed class RunbookCommandTests
     }
 
     /// <summary>In a container, stderr is a pipe. Under systemd, it is a Unix socket, which has a different wait channel.</summary>
-    [EtcdFact("perl", "ps")]
+    [ToolFact("perl", "ps")]
     public async Task Blocked_log_command_finds_writers_blocked_on_a_pipe_and_on_a_socket()
     {
         const string Write = "; $0 = 'etcd-blocked'; syswrite(W, 'x' x 10_000_000)";

@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 /// </summary>
 public sealed class RunbookMemberTests
 {
-    [RootFact("ip")]
+    [NodeFact]
     public async Task Member_that_cannot_start_logs_the_line_in_the_table()
     {
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.UnderTest);
@@ -41,7 +41,7 @@ public sealed class RunbookMemberTests
         }
     }
 
-    [RootFact("ip")]
+    [NodeFact]
     public async Task Member_that_cannot_join_logs_the_line_in_the_table_and_is_replaced()
     {
         const string Wipe = "rm -rf /var/lib/etcd/default";
@@ -77,7 +77,7 @@ public sealed class RunbookMemberTests
         await StartAndExpectAsync(node, "waiting for a quorum");
     }
 
-    [RootFact("ip", "strace")]
+    [NodeFact("3.4", "3.5", "strace")]
     public async Task Slow_disk_logs_the_line_that_the_runbook_names_with_both_loggers()
     {
         foreach (var (release, line) in new[] { ("3.4", "sync duration of"), ("3.5", "slow fdatasync") })
@@ -93,7 +93,7 @@ public sealed class RunbookMemberTests
         }
     }
 
-    [RootFact("ip")]
+    [NodeFact]
     public async Task Procedures_stop_if_the_settings_cannot_be_trusted()
     {
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.UnderTest);

@@ -29,7 +29,7 @@ public sealed class RunbookOpenShiftTests
         NameSnapshotSource, NameSnapshot, CheckSnapshot,
     ];
 
-    [RootFact("ip")]
+    [NodeFact]
     public async Task Every_procedure_stops_on_a_node_and_changes_nothing_even_if_the_manifest_is_parked()
     {
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.UnderTest);
@@ -62,7 +62,7 @@ public sealed class RunbookOpenShiftTests
     }
 
     /// <summary>The container mounts one revision's resources at the node's path, and the certificates elsewhere.</summary>
-    [RootFact("ip", "curl")]
+    [NodeFact("curl")]
     public async Task NoSpace_is_traced_and_fixed_in_the_etcdctl_container_but_a_backup_stops()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);

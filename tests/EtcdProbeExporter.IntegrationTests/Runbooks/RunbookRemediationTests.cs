@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Nodes;
 using EtcdProbeExporter.IntegrationTests.Support;
 using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
@@ -12,7 +13,7 @@ public sealed partial class RunbookRemediationTests
 
     private static readonly NodeLayout[] SystemdLayouts = [NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.SeparateWal];
 
-    [RootFact("ip")]
+    [NodeFact]
     [Trait("EachRelease", "yes")]
     public async Task NoSpace_from_history_is_fixed_with_a_learner_and_password_authentication()
     {
@@ -51,7 +52,7 @@ public sealed partial class RunbookRemediationTests
         (await cluster.EtcdctlAsync(node, "put known after")).Should().StartWith("OK");
     }
 
-    [RootFact("ip")]
+    [NodeFact]
     public async Task NoSpace_from_live_data_skips_defragmentation_and_is_fixed_by_raising_the_quota()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.Debian], SmallQuota);
@@ -84,7 +85,7 @@ public sealed partial class RunbookRemediationTests
         (await cluster.EtcdctlAsync(first, "put known after")).Should().StartWith("OK");
     }
 
-    [KubeadmFact("ip")]
+    [NodeFact(Requirements.Kubernetes)]
     public async Task NoSpace_on_Kubernetes_is_traced_to_a_namespace_and_fixed_by_deleting_its_objects()
     {
         const string Kubectl = "kubectl --kubeconfig /etc/kubernetes/super-admin.conf";
@@ -116,7 +117,7 @@ public sealed partial class RunbookRemediationTests
         await node.RunAsync($"{Kubectl} -n noisy get pod known; {Kubectl} -n noisy create configmap after --from-file /var/tmp/value");
     }
 
-    [RootFact("ip", "curl")]
+    [NodeFact("curl")]
     public async Task Corrupt_member_is_replaced_and_the_alarm_is_disarmed_only_afterward()
     {
         await using var cluster = await NodeCluster.StartAsync(SystemdLayouts);
@@ -146,7 +147,7 @@ public sealed partial class RunbookRemediationTests
         await damaged.RunAsync("grep modified-value /var/lib/etcd/default/member.old-*/snap/db; ls /srv/etcd/wal.old-*/*.wal");
     }
 
-    [KubeadmFact("ip", "faketime")]
+    [NodeFact(Requirements.Kubernetes, "faketime")]
     public async Task Renewed_certificates_take_effect_immediately_and_a_new_CA_only_after_a_restart()
     {
         const string NewClient = "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /var/tmp/new.crt --key /var/tmp/new.key "

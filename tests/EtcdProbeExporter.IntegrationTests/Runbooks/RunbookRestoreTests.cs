@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Nodes;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -17,7 +18,7 @@ public sealed class RunbookRestoreTests
     private const string ApiServerManifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
     /// <summary>The replaced nodes start first. If they missed the restored data, they would form an empty cluster.</summary>
-    [RootFact("ip")]
+    [NodeFact]
     [Trait("Run", "quick")]
     [Trait("EachRelease", "yes")]
     public async Task Restore_from_a_survivor_keeps_the_data_on_every_systemd_layout_with_password_authentication()
@@ -51,7 +52,7 @@ public sealed class RunbookRestoreTests
         await survivor.RunAsync("ls /var/lib/etcd/default/member.old-*/snap/db /srv/etcd/wal.old-*/*.wal /srv/etcd/wal/*.wal");
     }
 
-    [RootFact("ip")]
+    [NodeFact("3.4")]
     public async Task Backup_is_checked_and_restored_with_Debian_defaults_and_a_damaged_backup_changes_nothing()
     {
         const string OnlyMember = "INITIAL_CLUSTER=m1=http://localhost:2380";
@@ -94,7 +95,7 @@ public sealed class RunbookRestoreTests
         await cluster.PasteAsync(node, RestoreVariables, VerifyRestore).StopsAsync("0 keys do not match the snapshot");
     }
 
-    [KubeadmFact("ip")]
+    [NodeFact(Requirements.Kubernetes)]
     public async Task Kubeadm_survivor_is_restored_alone_and_every_node_gets_its_member_and_API_server_back()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm, NodeLayout.Kubeadm, NodeLayout.Kubeadm]);
@@ -129,7 +130,7 @@ public sealed class RunbookRestoreTests
     }
 
     /// <summary>Releases differ in whether a restore marks the revision as compacted.</summary>
-    [RootFact("ip", "curl")]
+    [NodeFact("curl")]
     [Trait("EachRelease", "yes")]
     public async Task Restore_of_a_snapshot_with_an_alarm_stops_until_the_alarm_is_cleared()
     {
@@ -158,7 +159,7 @@ public sealed class RunbookRestoreTests
     }
 
     /// <summary>The restored cluster has no alarm until its first write exceeds the quota.</summary>
-    [RootFact("ip")]
+    [NodeFact]
     public async Task Restore_of_a_snapshot_above_the_quota_stops_at_the_test_write()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);

@@ -34,7 +34,7 @@ internal sealed class FirstStepRecorder : IAsyncDisposable
     public async Task RecordIntervalsAsync(EtcdMember member, int count)
     {
         var target = (await _exporter.ScrapeAsync()).Attempts(member, "get_local") + count;
-        await _exporter.EventuallyAsync(s => s.Attempts(member, "get_local") >= target, $"{count} more probe intervals", 60);
+        await _exporter.EventuallyAsync(s => s.Attempts(member, "get_local") >= target, $"{count} more probe intervals");
     }
 
     public async ValueTask DisposeAsync()

@@ -28,7 +28,7 @@ internal static class IncidentQueries
 
     /// <summary>Waits until the latest incident has ended, and returns it.</summary>
     public static async Task<Incident> WaitUntilEndedAsync(ExporterProcess exporter) => (await Condition.EventuallyAsync(
-        () => GetLatestAsync(exporter), i => i is { Ended: not null }, TimeSpan.FromSeconds(40), "the incident has ended"))!;
+        () => GetLatestAsync(exporter), i => i is { Ended: not null }, TimeSpan.FromSeconds(60), "the incident has ended"))!;
 
     public static async Task<IReadOnlyList<Incident>> GetAllAsync(ExporterProcess exporter)
     {

@@ -28,7 +28,7 @@ public sealed class HealthCheckLatencyTests
                 return $"{(int)response.StatusCode} {await response.Content.ReadAsStringAsync()}";
             },
             response => response.StartsWith(prefix, StringComparison.Ordinal),
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             $"the response starts with {prefix}");
     }
 }

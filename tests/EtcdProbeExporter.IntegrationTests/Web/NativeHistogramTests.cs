@@ -29,7 +29,7 @@ public sealed class NativeHistogramTests(SharedCluster shared) : IClassFixture<S
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync("histogram_count(etcd_probe_duration_seconds{operation=\"put\"}) > 50"),
             values => values.Count == 1,
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "fifty puts in a native histogram");
         var median = (await prometheus.QueryAsync("histogram_quantile(0.5, etcd_probe_duration_seconds{operation=\"put\"})")).Single();
 

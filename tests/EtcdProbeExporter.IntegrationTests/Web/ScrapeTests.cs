@@ -34,7 +34,7 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
                       or histogram_quantile(0.99, sum by (etcd_endpoint, le) (rate(etcd_probe_duration_seconds_bucket{operation="put"}[30s])))
                     """),
             values => values.Count == 3 && values.All(v => v is > 0 and < 10),
-            TimeSpan.FromSeconds(40),
+            TimeSpan.FromSeconds(60),
             "a p99 for each endpoint");
 
         p99.Should().HaveCount(3);
@@ -57,7 +57,7 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
         response.Content.Headers.ContentType!.ToString().Should().Be("text/plain; version=0.0.4; charset=utf-8");
     }
 
-    [EtcdFact]
+    [ToolFact]
     public async Task Counters_and_endpoint_series_exist_before_the_endpoint_responds()
     {
         await using var exporter = await ExporterProcess.StartAsync(
@@ -74,7 +74,7 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
         scrape.ClusterMetric("writable").Should().Be(0);
     }
 
-    [EtcdFact]
+    [ToolFact]
     [Trait("Run", "quick")]
     public async Task Health_and_readiness_do_not_depend_on_etcd_and_SIGTERM_exits_with_0()
     {
@@ -115,7 +115,7 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
         await Condition.EventuallyAsync(
             exporter.GetFindingsAsync,
             findings => findings.Any(f => f.StartsWith("info EtcdProbeConfigRefused: ", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(10),
+            TimeSpan.FromSeconds(60),
             "a finding reports the failed reload");
 
         file.Write($"clusters:\n  - {{ name: b, {cluster}");

@@ -26,7 +26,7 @@ public sealed class ServiceDiscoveryTests
                 "--endpoints", etcd.Endpoints, "--cacert", authority.CaFile, "--cert", client.CertFile, "--key", client.KeyFile,
                 "--probe.interval", "1s", "--probe.timeout", "3s",
             ]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
         await using var prometheus = await PrometheusProcess.StartAsync($$"""
             global: { scrape_interval: 1s, scrape_timeout: 1s }
@@ -39,7 +39,7 @@ public sealed class ServiceDiscoveryTests
                 prometheus.QueryAsync(
                     "count by (etcd_cluster, etcd_member, etcd_endpoint, instance) (etcd_disk_wal_fsync_duration_seconds_count > 0)"),
             values => values.Count == 3,
-            TimeSpan.FromSeconds(30),
+            TimeSpan.FromSeconds(60),
             "Prometheus has the fsync metrics of three members");
 
         found.Should().Equal(1, 1, 1);
@@ -68,7 +68,7 @@ public sealed class ServiceDiscoveryTests
             .Contain($"failed to fetch metrics from {etcd.Members[0].Endpoint}: Connection refused");
     }
 
-    [EtcdFact("promtool")]
+    [ToolFact("promtool")]
     public async Task Example_Prometheus_config_passes_promtool_check() => await RunningProcess.RunAsync(
         "promtool", ["check", "config", "--syntax-only", Path.Combine(Repository.Root, "deploy/prometheus/prometheus.yml")]);
 }

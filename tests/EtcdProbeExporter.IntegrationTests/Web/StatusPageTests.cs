@@ -2,6 +2,7 @@ using System.Text.Json;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Web;
 
@@ -51,10 +52,5 @@ public sealed class StatusPageTests
         {
             Directory.Delete(profile, recursive: true);
         }
-    }
-
-    private sealed class BrowserFactAttribute : FactAttribute
-    {
-        public BrowserFactAttribute() => Skip = Tools.GetSkipReason([Tools.Browser]);
     }
 }

@@ -22,17 +22,13 @@ internal static class CatalogScenarios
         "quota exceeded",
     ];
 
-    private static readonly Fault QuorumLoss = new("two members killed", 0, async context =>
-    {
-        await Task.WhenAll(context.Cluster.Members[0].KillAsync(), context.Cluster.Members[2].KillAsync());
-        return () => Task.CompletedTask;
-    });
-
     public static IReadOnlyList<DiagnosisScenario> All { get; } =
     [
         .. DegradationKinds.All.Except(RoutineOperations.All).Select(CreateDegradation),
-        .. FaultCatalog.All.Where(fault => Outages.Contains(fault.Name)).Append(QuorumLoss).SelectMany(CreateCombinations),
-        .. FaultCatalog.All.Where(fault => !LeftOut.Contains(fault.Name)).Append(QuorumLoss).Select(CreateFault).OrderBy(s => s.Cost),
+        .. FaultCatalog.All.Where(fault => Outages.Contains(fault.Name)).Append(ProcessFaults.QuorumLoss)
+            .SelectMany(CreateCombinations),
+        .. FaultCatalog.All.Where(fault => !LeftOut.Contains(fault.Name)).Append(ProcessFaults.QuorumLoss)
+            .Select(CreateFault).OrderBy(s => s.Cost),
     ];
 
     private static string ToFileName(string name) => name.ToLowerInvariant().Replace(' ', '-');

@@ -73,14 +73,14 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
         {
             if (await GetStatusAsync(other, status => status["header"]!["member_id"]!) == leaderId)
             {
-                await Context.Cluster.RetryEtcdctlAsync(["move-leader", id.ToString("x", CultureInfo.InvariantCulture)], other);
+                await Context.Cluster.WaitForEtcdctlAsync(["move-leader", id.ToString("x", CultureInfo.InvariantCulture)], other);
             }
         }
     }
 
     private async Task<ulong> GetStatusAsync(EtcdMember member, Func<JsonNode, JsonNode> select) =>
         (ulong)select(
-            JsonNode.Parse(await Context.Cluster.RetryEtcdctlAsync(["endpoint", "status", "-w", "json"], member))![0]!["Status"]!);
+            JsonNode.Parse(await Context.Cluster.WaitForEtcdctlAsync(["endpoint", "status", "-w", "json"], member))![0]!["Status"]!);
 
     private TrialPlan CreatePlan()
     {

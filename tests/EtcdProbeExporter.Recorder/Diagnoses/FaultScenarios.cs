@@ -1,6 +1,7 @@
 using EtcdProbeExporter.FaultInjection.Faults;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Faults;
+using EtcdProbeExporter.Harness.Network;
 using static EtcdProbeExporter.Recorder.Diagnoses.DiagnosisRun;
 
 namespace EtcdProbeExporter.Recorder.Diagnoses;
@@ -72,7 +73,7 @@ internal static class FaultScenarios
     /// <summary>Raft continues over its own connections, while the lease renewals that m2 forwards to the leader are dropped.</summary>
     private static async Task FailRenewalsAsync(DiagnosisRun run)
     {
-        await run.Context.Cluster.Network.DropAsync(run.Members[2].Namespace!, "peer0", ["out"], NamespacedCluster.LeaseRenewalMatch);
+        await NamespaceNetwork.DropAsync(run.Members[2].Namespace!, "peer0", ["out"], NamespaceNetwork.LeaseRenewalMatch);
         await WaitAsync(50);
         run.Members[1].Disk!.SetLatency(MildFsyncMs);
         run.Mark("slow disk");
@@ -82,7 +83,7 @@ internal static class FaultScenarios
     {
         foreach (var member in run.Members)
         {
-            await run.Context.Cluster.Network.DropAsync(member.Namespace!, "peer0", ["in", "out"]);
+            await NamespaceNetwork.PartitionAsync(member.Namespace!);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
@@ -19,7 +20,7 @@ namespace EtcdProbeExporter.Recorder.Diagnoses;
 /// </summary>
 internal sealed class InputRecorder : IClusterObserver, IAsyncDisposable
 {
-    private static readonly TimeSpan FetchInterval = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan FetchInterval = TimeSpan.FromSeconds(2);
 
     private readonly PreciseTimeProvider _time = PreciseTimeProvider.Instance;
     private readonly CancellationTokenSource _stop = new();
@@ -31,7 +32,8 @@ internal sealed class InputRecorder : IClusterObserver, IAsyncDisposable
     private readonly ClusterMonitor _monitor;
     private readonly Task _loops;
 
-    public InputRecorder(string configurationFile)
+    /// <param name="isCheck">Whether to run the probes once, as <c>check</c> does, instead of on their schedules.</param>
+    public InputRecorder(string configurationFile, bool isCheck = false)
     {
         var flags = new Dictionary<string, IReadOnlyList<string>> { ["--config.file"] = [configurationFile] };
         var cluster = new ConfigurationLoader(flags, _ => null, File.ReadAllText).Load().Configuration!.Clusters.Single();
@@ -40,8 +42,12 @@ internal sealed class InputRecorder : IClusterObserver, IAsyncDisposable
             new ClusterContextFactory(_time, _time.Pauses, errors, NullLoggerFactory.Instance).Create(cluster, cluster.Probe);
         _start = (_time.Now(), _time.GetUtcNow());
         _monitor = new ClusterMonitor(context ?? throw new InvalidOperationException(error), FeatureProbes.All, this);
-        _loops = Task.WhenAll(_monitor.RunAsync(_stop.Token), FetchMetricsAsync());
+        Probing = isCheck ? new ClusterCheck(_monitor).RunAsync(_ => { }, _stop.Token) : _monitor.RunAsync(_stop.Token);
+        _loops = Task.WhenAll(Probing, FetchMetricsAsync());
     }
+
+    /// <summary>Completes when the check does, or when recording stops.</summary>
+    public Task Probing { get; }
 
     public void Mark(string name) => _marks[name] = _time.Now();
 
@@ -123,10 +129,11 @@ internal sealed class InputRecorder : IClusterObserver, IAsyncDisposable
         using var timer = new PeriodicTimer(FetchInterval);
         try
         {
-            while (await timer.WaitForNextTickAsync(_stop.Token))
+            do
             {
                 fetches.AddRange(_monitor.Latest.Endpoints.Select(endpoint => FetchMetricsAsync(endpoint.Probes.Address)));
             }
+            while (await timer.WaitForNextTickAsync(_stop.Token));
         }
         finally
         {

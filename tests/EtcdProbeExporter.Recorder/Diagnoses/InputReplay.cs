@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Hosting;
@@ -35,7 +36,7 @@ internal sealed class InputReplay : TimeProvider
         _sampler = new MemberMetricsSampler(_cluster);
         _evaluator = new ClusterEvaluator(timing.ClaimRetention, timing.GracePeriod, timing.Raft);
         _history = new ClusterHistory(configuration.Name, this, write: _ => { });
-        _history.Start(configuration, Diagnostics.Thresholds.Default);
+        _history.Start(configuration, Thresholds.Default);
     }
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
@@ -61,6 +62,10 @@ internal sealed class InputReplay : TimeProvider
 
         return [.. reports.SkipWhile(report => !report.State.Probes.IsFirstRoundComplete)];
     }
+
+    /// <summary>Returns the result of a recorded <c>check</c>, which samples the members' metrics throughout and has no memory.</summary>
+    public static ClusterReport RunCheck(InputRecording recording) =>
+        new(Diagnosis.Diagnose(Run(recording, InputRecorder.FetchInterval)[^1].State with { IsSingleCheck = true }, DiagnosisMemory.None));
 
     public override long GetTimestamp() => _now.Ticks;
 

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.FaultInjection.Faults;
 using EtcdProbeExporter.Harness.Load;
+using EtcdProbeExporter.Harness.Network;
 
 namespace EtcdProbeExporter.Recorder.Diagnoses;
 
@@ -55,7 +56,7 @@ internal static class ModerateScenarios
 
     /// <summary>Raft continues over the connections that the member opens itself.</summary>
     private static Task DropInboundPeerTrafficAsync(DiagnosisRun run) =>
-        run.Context.Cluster.Network.DropAsync(run.Members[2].Namespace!, "peer0", ["in"], $"tcp dport {run.Members[2].PeerPort}");
+        NamespaceNetwork.DropAsync(run.Members[2].Namespace!, "peer0", ["in"], $"tcp dport {run.Members[2].PeerPort}");
 
     private static Task SlowDownDisk(DiagnosisRun run)
     {

@@ -86,7 +86,7 @@ internal static class RoutineScenarios
             await member.StopAsync();
             await WaitAsync(3);
             member.Start();
-            await run.Context.Cluster.RetryEtcdctlAsync(["endpoint", "health"], member);
+            await run.Context.Cluster.WaitForEtcdctlAsync(["endpoint", "health"], member);
         }
 
         run.Mark(InputRecording.End);
@@ -122,7 +122,7 @@ internal static class RoutineScenarios
         var (name, node) = (cluster.NextMemberName(), await cluster.CreateNodeAsync());
         var status = JsonNode.Parse(await cluster.EtcdctlAsync(["endpoint", "status", "-w", "json"], run.Members[0]))![0]!["Status"]!;
         node.PeerRelay!.BytesPerSecond = (int)status["dbSize"]! / seconds;
-        await cluster.RetryEtcdctlAsync(["member", "add", name, .. arguments, "--peer-urls", node.PeerUrl]);
+        await cluster.WaitForEtcdctlAsync(["member", "add", name, .. arguments, "--peer-urls", node.PeerUrl]);
         await WaitAsync(3);
         cluster.AddMember(name, node, run.Members[0].Release).Start();
     }

@@ -260,7 +260,7 @@ public sealed class RuleValuesTests
         }
     }
 
-    [Fact]
+    [LinuxFact]
     public async Task Unwritable_output_directory_is_named_in_the_error()
     {
         var cli = await CliRun.RunAsync("rules --output /proc/none");

@@ -15,7 +15,7 @@ public sealed class ListenAddressTests
         var (listen, error) = ListenAddress.Parse(text);
 
         error.Should().BeNull();
-        listen!.Address?.ToString().Should().Be(address);
+        (listen!.Address?.ToString()).Should().Be(address);
         (listen.Address is null).Should().Be(address is null);
         listen.Port.Should().Be(port);
     }

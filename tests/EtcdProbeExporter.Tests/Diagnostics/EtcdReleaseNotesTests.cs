@@ -40,7 +40,8 @@ public sealed class EtcdReleaseNotesTests
     [InlineData("3.6.0", null)]
     [InlineData("3.7.3", null)]
     public void Data_loss_notes_apply_only_to_the_affected_releases(string release, string? fixedIn) =>
-        EtcdReleaseNotes.Find(Version.Parse(release), ReleaseNoteKind.DataLoss).Max(note => note.FixedIn)?.ToString().Should().Be(fixedIn);
+        (EtcdReleaseNotes.Find(Version.Parse(release), ReleaseNoteKind.DataLoss).Max(note => note.FixedIn)?.ToString()).Should()
+            .Be(fixedIn);
 
     [Theory]
     [InlineData("3.5.16", "3.5.16")]
@@ -50,5 +51,5 @@ public sealed class EtcdReleaseNotesTests
     [InlineData("", null)]
     [InlineData("not an etcd", null)]
     public void Version_parsing_ignores_suffixes_and_rejects_invalid_versions(string version, string? release) =>
-        EtcdReleaseNotes.ParseVersion(version)?.ToString().Should().Be(release);
+        (EtcdReleaseNotes.ParseVersion(version)?.ToString()).Should().Be(release);
 }

@@ -2,6 +2,7 @@ using EtcdProbeExporter.FaultInjection.Trials;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
+[Trait("Run", "all")]
 public sealed class CounterCheckerTests
 {
     [Theory]

@@ -5,6 +5,7 @@ using EtcdProbeExporter.FaultInjection.Reports;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
+[Trait("Run", "all")]
 public sealed class DegradationScoreTests
 {
     private static readonly ExpectedDiagnosis Expected = new("slow_disk", ["a:2379"]);

@@ -5,6 +5,7 @@ using EtcdProbeExporter.FaultInjection.Remediation;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Uses a three-member cluster that stays writable through m2, a 2 s timeout and a 5 s detection deadline.</summary>
+[Trait("Run", "all")]
 public sealed class DisruptionAuditTests
 {
     [Fact]

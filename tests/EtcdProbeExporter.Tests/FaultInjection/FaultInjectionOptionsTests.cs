@@ -2,6 +2,7 @@ using EtcdProbeExporter.FaultInjection;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
+[Trait("Run", "all")]
 public sealed class FaultInjectionOptionsTests
 {
     [Theory]

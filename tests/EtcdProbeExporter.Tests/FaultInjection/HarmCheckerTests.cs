@@ -2,6 +2,7 @@ using EtcdProbeExporter.FaultInjection.Remediation;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
+[Trait("Run", "all")]
 public sealed class HarmCheckerTests
 {
     /// <summary>A frozen member, which has a fault and does not participate in quorum.</summary>

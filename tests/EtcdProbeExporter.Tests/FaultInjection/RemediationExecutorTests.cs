@@ -5,6 +5,7 @@ using EtcdProbeExporter.FaultInjection.Remediation;
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
 /// <summary>Checks that the automated remediation test understands every step that the exporter can show.</summary>
+[Trait("Run", "all")]
 public sealed class RemediationExecutorTests
 {
     private static readonly IReadOnlyList<Cause> Causes =

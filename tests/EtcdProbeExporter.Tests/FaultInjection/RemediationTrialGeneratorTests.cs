@@ -4,6 +4,7 @@ using EtcdProbeExporter.FaultInjection.Trials;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
+[Trait("Run", "all")]
 public sealed class RemediationTrialGeneratorTests
 {
     private static readonly RemediationTrialGenerator Generator = new(RemediationFaults.All, ["3.4", "3.5", "3.6", "3.7"]);

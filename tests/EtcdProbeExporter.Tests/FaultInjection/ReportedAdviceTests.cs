@@ -3,6 +3,7 @@ using EtcdProbeExporter.FaultInjection.Remediation;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
+[Trait("Run", "all")]
 public sealed class ReportedAdviceTests
 {
     [Fact]

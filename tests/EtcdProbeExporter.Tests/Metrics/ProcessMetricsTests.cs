@@ -69,7 +69,7 @@ public sealed class ProcessMetricsTests : IDisposable
         (await GetValuesAsync(state))["process_start_time_seconds"].Should().Be(1700000010);
     }
 
-    [ProcFact]
+    [LinuxFact]
     public async Task Real_process_on_Linux_reports_plausible_values()
     {
         var state = new ProcessState();
@@ -106,10 +106,5 @@ public sealed class ProcessMetricsTests : IDisposable
         var path = Path.Combine(_proc.FullName, file);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllText(path, text);
-    }
-
-    private sealed class ProcFactAttribute : FactAttribute
-    {
-        public ProcFactAttribute() => Skip = OperatingSystem.IsLinux() ? null : "no /proc on this system";
     }
 }

@@ -11,11 +11,11 @@ namespace EtcdProbeExporter.Tests.Probing;
 
 /// <summary>
 /// Tests the validation of a new connection alongside the current one. Without a quorum, authentication hangs and the new connection serves
-/// nothing, while the current one still shows that the member has no leader. A fault-injection run (seed 811, trial 99) briefly
-/// misclassified this as write_stalled.
+/// nothing, while the current one still shows that the member has no leader. That must not be misclassified as write_stalled.
 /// </summary>
 public sealed class ConnectionValidationTests
 {
+    private readonly ManualTimeProvider _time = new();
     private volatile bool _isResponding = true;
     private long _dbSize;
     private int _putCount;
@@ -62,16 +62,16 @@ public sealed class ConnectionValidationTests
         _putCount.Should().Be(expectsWrites ? 2 : 0);
     }
 
-    private static (EndpointRequests Requests, MemberTracker Member, RotatingConnection Connection) CreateRequests(
+    private (EndpointRequests Requests, MemberTracker Member, RotatingConnection Connection) CreateRequests(
         int port, WriteMode write = WriteMode.None)
     {
         var cluster = new ClusterConfiguration
         {
             Name = "c",
             Endpoints = [new EndpointAddress("http", "127.0.0.1", port)],
-            Probe = new ProbeConfiguration { Timeout = TimeSpan.FromMilliseconds(500), Write = write },
+            Probe = new ProbeConfiguration { Write = write },
         };
-        var context = TestDependencies.CreateClusterContext(cluster) with
+        var context = TestDependencies.CreateClusterContext(cluster, _time) with
         {
             Resolver = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
         };
@@ -90,13 +90,18 @@ public sealed class ConnectionValidationTests
             Interlocked.Increment(ref _putCount);
         }
 
-        return !_isResponding ? Task.Delay(Timeout.Infinite, context.RequestAborted)
-            : GrpcTestServer.RespondAsync(context, context.Request.Path.Value.Split('/')[^1] switch
-            {
-                "Status" => new StatusResponse { Header = header, DbSize = _dbSize, DbSizeQuota = 1000 },
-                "Put" => new PutResponse { Header = header },
-                "MemberList" => new MemberListResponse { Header = header, Members = { new Member { ID = 3 } } },
-                _ => new RangeResponse { Header = header },
-            });
+        if (!_isResponding)
+        {
+            _time.Advance(new ProbeConfiguration().Timeout);
+            return Task.Delay(Timeout.Infinite, context.RequestAborted);
+        }
+
+        return GrpcTestServer.RespondAsync(context, context.Request.Path.Value.Split('/')[^1] switch
+        {
+            "Status" => new StatusResponse { Header = header, DbSize = _dbSize, DbSizeQuota = 1000 },
+            "Put" => new PutResponse { Header = header },
+            "MemberList" => new MemberListResponse { Header = header, Members = { new Member { ID = 3 } } },
+            _ => new RangeResponse { Header = header },
+        });
     }
 }

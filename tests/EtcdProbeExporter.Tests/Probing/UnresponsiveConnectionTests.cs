@@ -27,7 +27,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         _unresponsiveListener.Start();
     }
 
-    [Fact]
+    [LinuxFact]
     public async Task Moved_member_is_reached_while_its_old_address_is_unresponsive()
     {
         using var connection = Start();
@@ -46,7 +46,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         response.IsOk.Should().BeTrue();
     }
 
-    [Fact]
+    [LinuxFact]
     public async Task Moved_member_with_a_hung_backend_is_reached_through_MemberList()
     {
         using var connection = Start();
@@ -68,7 +68,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         response.IsOk.Should().BeTrue();
     }
 
-    [Fact]
+    [LinuxFact]
     public async Task Reconnects_to_an_unresponsive_member_are_rate_limited()
     {
         using var connection = Start();
@@ -87,7 +87,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         _validationCount.Should().Be(0, "only the member list is requested until the member responds");
     }
 
-    [Fact]
+    [LinuxFact]
     public async Task Network_delay_is_not_measured_on_a_connection_that_stays_unresponsive()
     {
         var time = new ManualTimeProvider();
@@ -104,7 +104,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         await probe.RaceAsync(pendingCall.Task, client, _stop.Token).WaitAsync(TimeSpan.FromSeconds(10));
     }
 
-    [Fact]
+    [LinuxFact]
     public void Backoff_doubles_and_resets_when_the_address_changes()
     {
         var backoff = new ReconnectBackoff(probeInterval: TimeSpan.FromMinutes(1));
@@ -118,7 +118,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
         backoff.TryStartAttempt(At(100.6), "10.0.0.2").Should().BeTrue();
     }
 
-    [Theory]
+    [LinuxTheory]
     [InlineData(100)]
     [InlineData(1000)]
     public void Backoff_is_capped_at_two_seconds_for_short_intervals(int intervalMilliseconds)

@@ -67,7 +67,7 @@ public sealed class StatusDocumentTests
             }),
         ]);
 
-        remoteStatus.FindCluster(state)?.Name.Should().Be(expectedName, because);
+        (remoteStatus.FindCluster(state)?.Name).Should().Be(expectedName, because);
         (remoteStatus.FindCluster(state) is null).Should().Be(expectedName is null, because);
     }
 

@@ -141,7 +141,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     }
 
     /// <summary>A client is local only if its address equals the server's. Other loopback addresses do not count.</summary>
-    [Theory]
+    [LinuxTheory]
     [InlineData("127.0.0.1", true)]
     [InlineData("127.0.0.2", false)]
     public async Task Health_check_without_a_certificate_is_allowed_only_locally(string from, bool isAllowed)
@@ -240,7 +240,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         (await response.Content.ReadAsStringAsync()).Should().Contain("\"__scheme__\":\"https\"");
     }
 
-    [Fact]
+    [LinuxFact(needsIPv6: true)]
     public async Task Server_listens_on_multiple_addresses_including_IPv6()
     {
         var web = new WebConfiguration { ListenAddresses = [new(IPAddress.Loopback, 0), new(IPAddress.IPv6Loopback, 0)] };

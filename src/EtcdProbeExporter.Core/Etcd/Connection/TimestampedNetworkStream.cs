@@ -17,12 +17,6 @@ internal partial class TimestampedNetworkStream : NetworkStream
     private const int SoTimestampNs = 35;
     private const int MsgDontWait = 0x40;
 
-    /// <summary>
-    /// Older timestamps are ignored. A longer delay in the exporter counts as a process pause. Otherwise, the data waited for an earlier
-    /// packet to be retransmitted, or the wall clock was adjusted after the timestamp was taken.
-    /// </summary>
-    private static readonly TimeSpan MaxTimestampAge = PauseDetector.MaxHeartbeatDelay;
-
     private readonly TimeProvider _time;
     private readonly bool _hasTimestamps;
 
@@ -32,6 +26,12 @@ internal partial class TimestampedNetworkStream : NetworkStream
         _time = time;
         _hasTimestamps = OperatingSystem.IsLinux() && nint.Size == 8 && TryEnableTimestamps(socket);
     }
+
+    /// <summary>
+    /// Older timestamps are ignored. A longer delay in the exporter counts as a process pause. Otherwise, the data waited for an earlier
+    /// packet to be retransmitted, or the wall clock was adjusted after the timestamp was taken.
+    /// </summary>
+    public TimeSpan MaxTimestampAge { get; init; } = PauseDetector.MaxHeartbeatDelay;
 
     /// <summary>The monotonic time at which the data of the last read arrived, or null if it is unknown.</summary>
     public Instant? ArrivedAt { get; private set; }

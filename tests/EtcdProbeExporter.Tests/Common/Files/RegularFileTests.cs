@@ -12,13 +12,13 @@ public sealed class RegularFileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [Theory]
+    [LinuxTheory]
     [InlineData("")]
     [InlineData("a")]
     [InlineData("clusters: [ü]\n")]
     public void Regular_file_is_read_unchanged(string text) => RegularFile.ReadAllText(WriteFile("f", text)).Should().Be(text);
 
-    [Fact]
+    [LinuxFact]
     public void Byte_order_mark_is_removed()
     {
         var path = Path.Combine(_directory, "bom");
@@ -27,7 +27,7 @@ public sealed class RegularFileTests : IDisposable
         RegularFile.ReadAllText(path).Should().Be("a");
     }
 
-    [Fact]
+    [LinuxFact]
     public void Symbolic_links_of_a_Kubernetes_secret_are_followed()
     {
         Directory.CreateDirectory(Path.Combine(_directory, "..2026"));
@@ -41,7 +41,7 @@ public sealed class RegularFileTests : IDisposable
         RegularFile.ReadAllText(Path.Combine(_directory, "empty")).Should().BeEmpty();
     }
 
-    [Fact]
+    [LinuxFact]
     public void Fifo_is_rejected_without_blocking_even_through_a_symbolic_link()
     {
         var pipe = Path.Combine(_directory, "pipe");
@@ -52,13 +52,13 @@ public sealed class RegularFileTests : IDisposable
         GetReadError(Path.Combine(_directory, "link")).Should().Be("not a regular file");
     }
 
-    [Theory]
+    [LinuxTheory]
     [InlineData("/dev/zero")]
     [InlineData("/dev/null")]
     [InlineData("/dev/tty")]
     public void Device_is_rejected(string path) => GetReadError(path).Should().Be("not a regular file");
 
-    [Fact]
+    [LinuxFact]
     public void Socket_is_rejected()
     {
         var path = Path.Combine(_directory, "s");
@@ -68,10 +68,10 @@ public sealed class RegularFileTests : IDisposable
         GetReadError(path).Should().Be("not a regular file");
     }
 
-    [Fact]
+    [LinuxFact]
     public void Directory_is_rejected() => GetReadError(_directory).Should().Be("is a directory");
 
-    [Fact]
+    [LinuxFact]
     public void Missing_file_or_dangling_link_reports_no_such_file()
     {
         GetReadError(Path.Combine(_directory, "gone")).Should().Be("no such file");
@@ -80,7 +80,7 @@ public sealed class RegularFileTests : IDisposable
         GetReadError(Path.Combine(_directory, "dangling")).Should().Be("no such file");
     }
 
-    [Theory]
+    [LinuxTheory]
     [InlineData(RegularFile.MaxSize, true)]
     [InlineData(RegularFile.MaxSize + 1, false)]
     [InlineData(RegularFile.MaxSize * 8, false)]
@@ -99,7 +99,7 @@ public sealed class RegularFileTests : IDisposable
         }
     }
 
-    [Fact]
+    [LinuxFact]
     public void File_that_reports_no_size_is_read_completely() =>
         RegularFile.ReadAllText("/proc/self/status").Should().StartWith("Name:").And.Contain("\nnonvoluntary_ctxt_switches:");
 

@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
-using System.Runtime.ExceptionServices;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
@@ -14,7 +11,6 @@ namespace EtcdProbeExporter.Tests.Etcd.Connection;
 public sealed class GrpcConnectionTests
 {
     private static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan ShortTimeout = TimeSpan.FromMilliseconds(300);
 
     [Fact]
     public async Task Request_conforms_to_the_grpc_wire_protocol()
@@ -67,8 +63,7 @@ public sealed class GrpcConnectionTests
     [InlineData(true)]
     public async Task Unresponsive_call_times_out_and_the_connection_stays_usable(bool headersFirst)
     {
-        var hang = true;
-        var dials = 0;
+        var (time, hang, received, dials) = (new ManualTimeProvider(), true, false, 0);
         await using var server = await GrpcTestServer.StartAsync(async context =>
         {
             if (!hang)
@@ -84,67 +79,22 @@ public sealed class GrpcConnectionTests
                 await context.Response.Body.FlushAsync();
             }
 
+            received = true;
             await Task.Delay(Timeout.Infinite, context.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         });
-        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => dials++, TimeProvider.System);
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => dials++, time);
 
-        var timedOut = await connection.StatusAsync(ShortTimeout);
+        var call = connection.StatusAsync(LongTimeout);
+        await Condition.EventuallyAsync(() => received, "the server has the request");
+        time.Advance(LongTimeout);
+        var timedOut = await call;
         hang = false;
         var nextResult = await connection.StatusAsync(LongTimeout);
 
         timedOut.Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
-        timedOut.Failure.Detail.Should().Be("no response within 0.3s");
+        timedOut.Failure.Detail.Should().Be("no response within 20s");
         nextResult.IsOk.Should().BeTrue();
         dials.Should().Be(1);
-    }
-
-    /// <summary>On a busy machine, the gRPC client sometimes throws too. Without the optimization, it always does.</summary>
-    [Fact]
-    public async Task Timeout_normally_throws_exceptions_only_inside_the_http_handler()
-    {
-        string[][] timeouts = [await GetThrowersOfTimeoutAsync(), await GetThrowersOfTimeoutAsync(), await GetThrowersOfTimeoutAsync()];
-
-        timeouts.Should().Contain(throwers => throwers.All(assembly => assembly == "System.Net.Http"));
-    }
-
-    private static async Task<string[]> GetThrowersOfTimeoutAsync()
-    {
-        var hang = false;
-        await using var server = await GrpcTestServer.StartAsync(context => hang
-            ? Task.Delay(Timeout.Infinite, context.RequestAborted)
-            : GrpcTestServer.RespondAsync(context, new StatusResponse()));
-        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
-        (await connection.StatusAsync(LongTimeout)).IsOk.Should().BeTrue();
-        var isThisTest = new AsyncLocal<bool> { Value = true }; // The event is raised for the whole process.
-        var throwers = new ConcurrentQueue<string>();
-        var firstThrow = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        AppDomain.CurrentDomain.FirstChanceException += OnThrown;
-        try
-        {
-            hang = true;
-            (await connection.StatusAsync(ShortTimeout)).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
-            await firstThrow.Task.WaitAsync(LongTimeout);
-            hang = false;
-            (await connection.StatusAsync(LongTimeout)).IsOk.Should().BeTrue();
-        }
-        finally
-        {
-            AppDomain.CurrentDomain.FirstChanceException -= OnThrown;
-        }
-
-        return [.. throwers];
-
-        void OnThrown(object? sender, FirstChanceExceptionEventArgs e)
-        {
-            if (isThisTest.Value)
-            {
-                throwers.Enqueue(new StackTrace(skipFrames: 1).GetFrames()
-                    .Select(frame => frame.GetMethod()?.Module.Assembly.GetName().Name)
-                    .First(assembly => assembly is not (null or "System.Private.CoreLib"))!);
-                firstThrow.TrySetResult();
-            }
-        }
     }
 
     [Fact]

@@ -23,28 +23,24 @@ public sealed class TimestampedNetworkStreamTests : IDisposable
         _server.NoDelay = true;
     }
 
-    /// <summary>
-    /// The test retries, because Linux enables timestamps with a short delay and a busy machine can delay the read for too long.
-    /// </summary>
-    [Fact]
+    [LinuxFact]
     public async Task Arrival_time_is_when_the_last_byte_arrived_not_when_it_was_read()
     {
-        await using var stream = new TimestampedNetworkStream(_client, Time);
-        var attempts = 0;
-        Instant firstArrivedAt, secondArrivedAt;
-        do
-        {
-            await SendAsync(1);
-            firstArrivedAt = Time.Now();
-            await SendAsync(2);
-            secondArrivedAt = Time.Now();
+        var time = new ManualTimeProvider();
+        time.Advance(Time.GetUtcNow().AddHours(1) - time.GetUtcNow()); // Every read happens at this time, long after its data arrived.
+        await using var stream = new TimestampedNetworkStream(_client, time) { MaxTimestampAge = TimeSpan.MaxValue };
+        var read = new byte[8];
+        await Condition.EventuallyAsync(
+            () => _server.Send([0]) == 1 && stream.ReadAsync(read).AsTask().Result == 1 && stream.ArrivedAt is not null,
+            "Linux has enabled timestamps, which it does asynchronously");
 
-            var read = new byte[8];
-            read[..await stream.ReadAsync(read)].Should().Equal(1, 2);
-        }
-        while (!(stream.ArrivedAt > firstArrivedAt && stream.ArrivedAt < secondArrivedAt) && ++attempts < 10_000);
+        await SendAsync(1);
+        var firstArrivedAt = Time.GetUtcNow();
+        await SendAsync(2);
+        var secondArrivedAt = Time.GetUtcNow();
 
-        stream.ArrivedAt!.Value.Should().BeGreaterThan(firstArrivedAt).And.BeLessThan(secondArrivedAt);
+        read[..await stream.ReadAsync(read)].Should().Equal(1, 2);
+        (time.GetUtcNow() - (time.Now() - stream.ArrivedAt)).Should().BeOnOrAfter(firstArrivedAt).And.BeOnOrBefore(secondArrivedAt);
     }
 
     [Theory]

@@ -32,8 +32,7 @@ public sealed class TrustedCertificatesTests
 
         var handshakeError = await HandshakeAsync(credentials!, SslStreamCertificateContext.Create(server, [issuing], offline: true));
 
-        (handshakeError is null).Should().Be(error is null, handshakeError);
-        handshakeError?.Should().Match(error);
+        (handshakeError ?? "no error").Should().Match(error ?? "no error");
     }
 
     [Fact]

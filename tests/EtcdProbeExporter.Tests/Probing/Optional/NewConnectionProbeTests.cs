@@ -67,7 +67,7 @@ public sealed class NewConnectionProbeTests
         fleet.Should().BeEmpty();
     }
 
-    [Fact]
+    [LinuxFact]
     public async Task Error_is_set_after_three_consecutive_failures_and_cleared_on_success()
     {
         await using var member = await GrpcTestServer.StartAsync(

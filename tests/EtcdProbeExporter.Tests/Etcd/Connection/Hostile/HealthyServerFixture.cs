@@ -42,7 +42,7 @@ public sealed class HealthyServerFixture : IAsyncLifetime
             await ProbeAsync(server); // Warm up the JIT.
         }
 
-        BaselineHandles = Directory.GetFileSystemEntries("/proc/self/fd").Length;
+        BaselineHandles = OperatingSystem.IsLinux() ? Directory.GetFileSystemEntries("/proc/self/fd").Length : 0;
         BaselineMemory = GC.GetTotalMemory(forceFullCollection: true);
     }
 

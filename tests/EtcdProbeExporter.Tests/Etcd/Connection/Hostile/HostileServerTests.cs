@@ -22,7 +22,7 @@ public sealed class HostileServerTests(HealthyServerFixture fixture, ITestOutput
     /// <summary>Each case runs in isolation for up to a second, so a quick run uses every fifth case.</summary>
     public static TheoryData<string> Names => [.. Servers.Keys.Where((_, i) => TestEffort.IsFullRun || i % 5 == 0)];
 
-    [Theory]
+    [LinuxTheory]
     [MemberData(nameof(Names))]
     public async Task Hostile_server_does_not_fail_probes_of_a_healthy_server(string name)
     {

@@ -1,0 +1,75 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Deploy;
+
+namespace EtcdProbeExporter.IntegrationTests.Support;
+
+/// <summary>A fact that is skipped unless the machine meets its <see cref="Requirements"/>. It does not need etcd.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+public class ToolFactAttribute : FactAttribute
+{
+    public ToolFactAttribute(params string[] requirements) => Skip = ExceptInCi(Requirements.GetSkipReason(requirements));
+
+    /// <summary>With <c>CI=true</c>, a test runs and fails instead of being skipped.</summary>
+    internal static string? ExceptInCi(string? skipReason) => Environment.GetEnvironmentVariable("CI") == "true" ? null : skipReason;
+}
+
+/// <summary>The theory that corresponds to <see cref="ToolFactAttribute"/>.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+public class ToolTheoryAttribute : TheoryAttribute
+{
+    public ToolTheoryAttribute(params string[] requirements) => Skip = new ToolFactAttribute(requirements).Skip;
+}
+
+/// <summary>A fact that also needs the etcd release under test.</summary>
+public class EtcdFactAttribute(params string[] requirements) : ToolFactAttribute([EtcdRelease.NameUnderTest, .. requirements]);
+
+/// <summary>A theory that also needs the etcd release under test.</summary>
+public sealed class EtcdTheoryAttribute(params string[] requirements) : ToolTheoryAttribute([EtcdRelease.NameUnderTest, .. requirements]);
+
+/// <summary>A fact that also needs etcd, Prometheus and Alertmanager.</summary>
+public sealed class AlertingFactAttribute(params string[] requirements)
+    : EtcdFactAttribute(["prometheus", "prometheus-alertmanager", .. requirements]);
+
+/// <summary>A fact that also needs etcd and the permission to create namespaces and mounts.</summary>
+public class RootFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Root, .. requirements]);
+
+/// <summary>A fact that runs simulated nodes, which use the user and the configuration file of the system's etcd package.</summary>
+public sealed class NodeFactAttribute(params string[] requirements) : RootFactAttribute(["etcd", "ip", .. requirements]);
+
+/// <summary>A fact that also needs etcd and the Kubernetes binaries.</summary>
+public class KubernetesFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Kubernetes, .. requirements]);
+
+/// <summary>A fact that needs Kubernetes and the chart of a released revision, which it takes from the Git history.</summary>
+public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
+{
+    public ReleasedChartFactAttribute(string revision) => Skip ??= ExceptInCi(
+        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", GetTree(revision)) ? null : "needs the full Git history");
+
+    /// <summary>Returns the name of the Git tree that holds the chart of a revision.</summary>
+    public static string GetTree(string revision) => $"{revision}:deploy/helm/etcd-probe-exporter";
+}
+
+/// <summary>A measurement on a kubeadm cluster that takes minutes and runs only with <c>MEASURE=1</c>.</summary>
+public sealed class MeasurementTheoryAttribute : ToolTheoryAttribute
+{
+    public MeasurementTheoryAttribute() => Skip = Environment.GetEnvironmentVariable("MEASURE") == "1"
+        ? new AlertingFactAttribute(Requirements.Root, Requirements.Kubernetes, "ip", "strace").Skip
+        : "runs only with MEASURE=1";
+}
+
+/// <summary>A fact that needs kubectl in a supported version.</summary>
+public class KubectlFactAttribute : ToolFactAttribute
+{
+    public KubectlFactAttribute() => Skip ??= ExceptInCi(Kubectl.SkipReason);
+}
+
+/// <summary>A fact that needs helm, and kubectl to compare its output with.</summary>
+public sealed class HelmFactAttribute : KubectlFactAttribute
+{
+    public HelmFactAttribute() => Skip ??= ExceptInCi(Helm.SkipReason);
+}
+
+/// <summary>A fact that needs etcd and a browser.</summary>
+public sealed class BrowserFactAttribute() : EtcdFactAttribute(Tools.Browser);

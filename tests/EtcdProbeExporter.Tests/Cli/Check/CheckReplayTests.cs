@@ -1,0 +1,27 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Cli.Check;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Recorder.Diagnoses;
+using EtcdProbeExporter.Reports;
+
+namespace EtcdProbeExporter.Tests.Cli.Check;
+
+/// <summary>Replays the runs of <c>check</c> that <see cref="CheckScenarios"/> recorded.</summary>
+public sealed class CheckReplayTests
+{
+    private const string LoginFinding = "does not complete the exporter's login in time";
+
+    [Theory]
+    [InlineData("busy-with-logins", LoginFinding, "write_stalled", "quorum lost", "NOT WRITABLE")]
+    [InlineData("only-member-busy-with-logins", LoginFinding, "write_stalled", "quorum lost")]
+    [InlineData("expensive-password-hash", LoginFinding)]
+    [InlineData("leader-starved-of-cpu", "slow", "write_stalled", "NOT WRITABLE")]
+    public void Busy_member_fails_the_check_and_is_not_reported_as_hung(string scenario, string expected, params string[] unexpected)
+    {
+        var report = InputReplay.RunCheck(InputRecording.Load($"check/{scenario}"));
+
+        Regex.Replace(StatusTextFormatter.Format(report, useColor: false), @"\s+", " ").Should().Contain(expected)
+            .And.NotContainAny(["blocked", "does not append entries", "is unresponsive", "no leader", .. unexpected]);
+        CheckRunner.GetExitCode([report], FailOn.Warning).Should().Be(1);
+    }
+}

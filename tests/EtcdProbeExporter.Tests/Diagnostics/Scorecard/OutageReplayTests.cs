@@ -1,0 +1,50 @@
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Recorder.Diagnoses;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
+
+/// <summary>Checks what must not happen during a recorded fault. With real etcd, that would depend on the speed of the machine.</summary>
+public sealed class OutageReplayTests
+{
+    [Theory]
+    [InlineData("freeze", EndpointState.Unresponsive)]
+    [InlineData("kill", EndpointState.Unreachable)]
+    [InlineData("wal-hangs", EndpointState.WriteStalled)]
+    [InlineData("backend-hangs", EndpointState.WriteStalled)]
+    [InlineData("long-defragmentation", EndpointState.Defragmenting)]
+    internal void Fault_of_a_follower_changes_its_state_once_and_affects_nothing_else(string scenario, EndpointState expected)
+    {
+        var reports = InputReplay.Run(InputRecording.Load(scenario));
+        var states = reports.ConvertAll(report => report.State);
+
+        states.Select(state => state.Endpoints[2].State).SkipWhile(state => state == EndpointState.Healthy).Distinct().Should()
+            .Equal(expected);
+        states.SelectMany(state => state.Endpoints.Take(2)).Should().OnlyContain(endpoint => endpoint.State == EndpointState.Healthy);
+        states.Select(state => (state.View.Leader?.MemberId, state.Term, state.SplitBrain.State)).Distinct().Should().ContainSingle()
+            .Which.State.Should().Be(SplitBrainState.None);
+        reports[^1].Incidents.Should().ContainSingle().Which.Cost.NotWritableSeconds.Should().Be(0);
+    }
+
+    [Fact]
+    public void Hung_leader_is_replaced_once_and_is_at_worst_a_stale_leader()
+    {
+        var reports = InputReplay.Run(InputRecording.Load("leader-disk-hangs"));
+        var states = reports.ConvertAll(report => report.State);
+
+        states.Select(state => state.View.Leader?.MemberId).OfType<ulong>().Distinct().Should().HaveCount(2);
+        states.Select(state => state.SplitBrain.State).Should().BeSubsetOf([SplitBrainState.None, SplitBrainState.StaleLeader]);
+        reports[^1].Incidents.Should().ContainSingle().Which.Cost.NotWritableSeconds.Should().BeLessThan(15);
+    }
+
+    [Fact]
+    public void Slow_disk_of_a_follower_does_not_flap_or_affect_other_members()
+    {
+        var states = InputReplay.Run(InputRecording.Load("slow-disk")).ConvertAll(report => report.State);
+
+        states.Select(state => state.Endpoints[2].State).SkipWhile(state => state == EndpointState.Healthy).Distinct().Should()
+            .Equal(EndpointState.Slow);
+        states.SelectMany(state => state.Endpoints.Take(2)).Should().OnlyContain(endpoint => endpoint.State == EndpointState.Healthy);
+        states.Should().OnlyContain(state => state.View.FailureTolerance == 1);
+    }
+}
