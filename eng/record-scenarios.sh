@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Records the scenarios of the scorecards from real etcd into tests/recordings. See docs/testing.md.
-#   ./eng/record-scenarios.sh [SCENARIO...]                record for the paging scorecard (all take about 30 minutes on two idle cores)
+#   ./eng/record-scenarios.sh [SCENARIO...]                record for the paging scorecard and the dashboards (about 35 minutes on two idle cores)
 #   ./eng/record-scenarios.sh --diagnosis [SCENARIO...]    record for the diagnosis scorecard
 #   ./eng/record-scenarios.sh --check [SCENARIO...]        record one run of check for each scenario
 #   ./eng/record-scenarios.sh --replay [SCENARIO...]       print what the current code says about a diagnosis recording

@@ -2,9 +2,10 @@ using EtcdProbeExporter.Recorder;
 using EtcdProbeExporter.Recorder.Diagnoses;
 
 var (mode, names) = args is ["--diagnosis" or "--replay" or "--check", ..] ? (args[0], args[1..]) : ("", args);
+Scenario[] scraped = [.. Scenarios.All, .. DashboardScenarios.All];
 var known = (mode switch
 {
-    "" => Scenarios.All.Select(s => s.Name),
+    "" => scraped.Select(s => s.Name),
     "--check" => CheckScenarios.All.Keys,
     _ => DiagnosisRecorder.Scenarios.Select(s => s.Name),
 }).ToList();
@@ -39,7 +40,7 @@ if (mode == "--diagnosis")
 
 // A scenario mostly waits, but CPU contention would add faults of its own.
 var options = new ParallelOptions { MaxDegreeOfParallelism = 3 * Environment.ProcessorCount };
-var scenarios = Scenarios.All.Where(scenario => selected.Contains(scenario.Name));
+var scenarios = scraped.Where(scenario => selected.Contains(scenario.Name));
 await Parallel.ForEachAsync(scenarios.OrderByDescending(scenario => scenario.Duration), options, async (scenario, _) =>
 {
     (await ScenarioRun.RecordAsync(scenario)).Save(scenario.Name);

@@ -25,4 +25,7 @@ internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun
     /// Whether the scenario runs in network namespaces, with a user that may not call Status. Requires root.
     /// </summary>
     public bool IsStatusDenied { get; init; }
+
+    /// <summary>Whether the recording has the metrics of the dashboards instead of those of the rules, and fewer exporters.</summary>
+    public bool IsForDashboards { get; init; }
 }

@@ -41,7 +41,8 @@ internal sealed class ScenarioRun : IAsyncDisposable
         await run.StartEtcdAsync(scenario);
         await run.StartExportersAsync(scenario);
         var duration = Recording.FaultAt + scenario.Duration;
-        var scrapes = Task.WhenAll(run.CreateTargets().Select(target => target.RecordAsync(duration)));
+        var metrics = scenario.IsForDashboards ? ScrapeTarget.DashboardMetrics : ScrapeTarget.RuleMetrics;
+        var scrapes = Task.WhenAll(run.CreateTargets().Select(target => target.RecordAsync(duration, metrics)));
         var clients = Task.WhenAll(
             run._members.Where(_ => scenario.HasClients).Select(member => WriteUntilAsync(member.Endpoint, scrapes)));
 
@@ -101,6 +102,11 @@ internal sealed class ScenarioRun : IAsyncDisposable
         Etcd = Own(await EtcdCluster.StartAsync(
             scenario.Members, scenario.EtcdArguments, release: scenario.IsStatusDenied ? EtcdRelease.RootOnlyStatus : null,
             usesNamespaces: scenario.IsStatusDenied, testsElections: true));
+        if (scenario.IsForDashboards)
+        {
+            await Etcd.MoveLeaderAsync(Etcd.Members[0]);
+        }
+
         Follower = await Etcd.GetFollowerAsync();
         _members = [.. Etcd.Members.Select(member => (member.Name, member.Endpoint))];
         foreach (var command in scenario.HasAuthentication || scenario.IsStatusDenied ? ProbeUser.SetupCommands : [])
@@ -111,9 +117,14 @@ internal sealed class ScenarioRun : IAsyncDisposable
 
     private async Task StartExportersAsync(Scenario scenario)
     {
-        var starts = Exporters.Select(e => StartAsync(e.Name, _members.Select(member => member.Endpoint), e.Flags)).ToList();
+        var starts = Exporters.Take(scenario.IsForDashboards ? 1 : Exporters.Length)
+            .Select(e => StartAsync(e.Name, _members.Select(member => member.Endpoint), e.Flags)).ToList();
         starts.AddRange(_members.Select(member => StartAsync($"sidecar-{member.Name}", [member.Endpoint], [])));
-        starts.Add(StartAsync("no-metrics", _members.Select(member => member.Endpoint), [], WriteConfigWithoutMetrics()));
+        if (!scenario.IsForDashboards)
+        {
+            starts.Add(StartAsync("no-metrics", _members.Select(member => member.Endpoint), [], WriteConfigWithoutMetrics()));
+        }
+
         if (scenario.HasRelayedExporter)
         {
             Relays = [.. Etcd.Members.Select(member => Own(new TcpRelay(RelayMode.Forward, member.ClientPort)))];

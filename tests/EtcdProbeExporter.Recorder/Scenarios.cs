@@ -35,7 +35,7 @@ internal static class Scenarios
         {
             EtcdArguments = ["--quota-backend-bytes", "8388608"],
         },
-        new("split-brain", Minutes(2), StartFollowerAsNewClusterAsync),
+        new("split-brain", Minutes(2), run => StartAsNewClusterAsync(run.Etcd, run.Follower)),
         new("hung-disk-during-defragmentation", Minutes(4), HangDiskDuringDefragmentationAsync),
         new("long-leader-defragmentation", Minutes(6), async run =>
             await DefragmentAsync(run, await run.Etcd.WaitForLeaderAsync(), Minutes(4))),
@@ -92,6 +92,21 @@ internal static class Scenarios
         new("unrelated-cluster", Minutes(8), _ => Task.CompletedTask),
     ];
 
+    public static async Task HangAsync(Task<IAsyncDisposable> fault, TimeSpan duration)
+    {
+        await using var hang = await fault;
+        await Task.Delay(duration);
+    }
+
+    /// <summary>Simulates a member that lost its data directory and was bootstrapped again on its own.</summary>
+    public static async Task StartAsNewClusterAsync(EtcdCluster etcd, EtcdMember member)
+    {
+        await member.KillAsync();
+        Directory.Delete(Path.Combine(etcd.DataDirectory, member.Name), recursive: true);
+        member.ExtraArguments = ["--initial-cluster", $"{member.Name}=http://127.0.0.1:{member.PeerPort}"];
+        member.Start();
+    }
+
     private static Task CutOffExporterAsync(ScenarioRun run) =>
         Task.WhenAll(run.Relays.Select(relay => relay.SetModeAsync(RelayMode.Silent)));
 
@@ -99,12 +114,6 @@ internal static class Scenarios
     {
         await using var delay = await member.DelayFdatasyncAsync(Seconds(0.6));
         await Task.Delay(Seconds(10));
-    }
-
-    private static async Task HangAsync(Task<IAsyncDisposable> fault, TimeSpan duration)
-    {
-        await using var hang = await fault;
-        await Task.Delay(duration);
     }
 
     /// <summary>Simulates a restore in which only one member got the revision bump. That member then stops.</summary>
@@ -120,16 +129,6 @@ internal static class Scenarios
 
         await Task.Delay(Seconds(40));
         await bumped.KillAsync();
-    }
-
-    /// <summary>Simulates a member that lost its data directory and was bootstrapped again on its own.</summary>
-    private static async Task StartFollowerAsNewClusterAsync(ScenarioRun run)
-    {
-        var member = await run.Etcd.GetFollowerAsync();
-        await member.KillAsync();
-        Directory.Delete(Path.Combine(run.Etcd.DataDirectory, member.Name), recursive: true);
-        member.ExtraArguments = ["--initial-cluster", $"{member.Name}=http://127.0.0.1:{member.PeerPort}"];
-        member.Start();
     }
 
     /// <summary>Restarts the members in the worst order: one election per member.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.TestSupport;
 
@@ -20,21 +21,50 @@ internal static class Dashboards
     /// <summary>Makes every variable of a query a regular expression, so that a test can substitute a wildcard.</summary>
     public static string UseRegexMatchers(string query) => query.Replace(OneClusterMatcher, AnyClusterMatcher, StringComparison.Ordinal);
 
+    /// <summary>Substitutes the variables as Grafana does. A variable that is not given selects All, or a typical duration.</summary>
+    public static string Expand(string query, params (string Name, string Value)[] variables)
+    {
+        (string Name, string Value)[] values = [.. variables, ("__rate_interval", "4m"), ("__interval", "1m"), ("__range", "10m")];
+        return Regex.Replace(
+            UseRegexMatchers(query),
+            @"\$([a-z_]+)",
+            variable => values.FirstOrDefault(value => value.Name == variable.Groups[1].Value).Value ?? ".+");
+    }
+
+    /// <summary>Shortens a query's subquery steps and offsets, for a Prometheus that has scraped every second for a short time.</summary>
+    public static string Accelerate(string query) =>
+        Regex.Replace(query, @":(15s|1m)\]", ":1s]").Replace("offset 1m", "offset 5s", StringComparison.Ordinal);
+
+    internal sealed record Query(string Panel, string Type, string Legend, string Expression)
+    {
+        /// <summary>Whether the query has data only during a certain fault, or only if the site's own job scrapes etcd.</summary>
+        public bool IsConditional =>
+            Legend is "requests fail or are slow" or "other problems" or "no problem" or "no leader" or "exporter" or "{{member_name}}";
+    }
+
     internal sealed record Dashboard(string File, JsonElement Json)
     {
-        public IEnumerable<JsonElement> Panels =>
-            Json.GetProperty("panels").EnumerateArray().Where(p => p.GetProperty("type").GetString() != "row");
+        /// <summary>The panels and rows that are visible when the dashboard opens.</summary>
+        public IEnumerable<JsonElement> TopLevel => Json.GetProperty("panels").EnumerateArray();
+
+        /// <summary>All panels, including those in collapsed rows.</summary>
+        public IEnumerable<JsonElement> Panels => TopLevel.SelectMany(GetPanels);
 
         public IEnumerable<JsonElement> Variables => Json.GetProperty("templating").GetProperty("list").EnumerateArray();
 
         public JsonElement Variable(string name) => Variables.Single(v => v.GetProperty("name").GetString() == name);
 
-        /// <summary>Every query expression, with the title and type of its panel.</summary>
-        public IEnumerable<(string Panel, string Type, string Expression)> Queries =>
-            Panels.SelectMany(p => p.GetProperty("targets").EnumerateArray()
-            .Select(t => (p.GetProperty("title").GetString()!, p.GetProperty("type").GetString()!, t.GetProperty("expr").GetString()!)));
+        public IEnumerable<Query> Queries =>
+            from panel in Panels
+            from target in panel.GetProperty("targets").EnumerateArray()
+            select new Query(GetText(panel, "title"), GetText(panel, "type"), GetText(target, "legendFormat"), GetText(target, "expr"));
 
         public IEnumerable<string> AnnotationQueries =>
-            Json.GetProperty("annotations").GetProperty("list").EnumerateArray().Select(a => a.GetProperty("expr").GetString()!);
+            Json.GetProperty("annotations").GetProperty("list").EnumerateArray().Select(a => GetText(a, "expr"));
+
+        public static IEnumerable<JsonElement> GetPanels(JsonElement item) =>
+            GetText(item, "type") == "row" ? item.GetProperty("panels").EnumerateArray() : [item];
+
+        private static string GetText(JsonElement element, string property) => element.GetProperty(property).GetString()!;
     }
 }

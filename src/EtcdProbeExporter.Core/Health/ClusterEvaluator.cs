@@ -156,7 +156,8 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
 
     /// <summary>
     /// Marks the failure tolerance as unknown if there is still no leader after an election should have finished. For example, five members
-    /// partitioned into groups of two, two and one all respond, but none accepts writes.
+    /// partitioned into groups of two, two and one all respond, but none accepts writes. A positive tolerance is unknown at once while no
+    /// voting member is healthy, as when slow disks make every election fail.
     /// </summary>
     private ClusterView ClearToleranceIfLeaderless(ClusterView view, Instant now)
     {
@@ -168,7 +169,8 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
 
         _leaderlessSince ??= now;
         var isElectionOverdue = now - _leaderlessSince.Value >= _maxElectionDuration;
-        return isElectionOverdue && view.FailureTolerance is { } tolerance && tolerance >= 0 ? view with { FailureTolerance = null } : view;
+        var isUnknown = isElectionOverdue ? view.FailureTolerance >= 0 : view is { FailureTolerance: > 0, HealthyVoterCount: 0 };
+        return isUnknown ? view with { FailureTolerance = null } : view;
     }
 
     private void UpdateMemberList(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointHealth> endpoints)

@@ -190,7 +190,8 @@ internal static class ClusterMetrics
             "etcd_probe_cluster_failure_tolerance",
             "Number of additional voting members that can fail without loss of quorum: the voting members able to participate in quorum, minus the quorum size. "
                 + "A negative value is the number of members missing for quorum. "
-                + "Absent if a voting member is not probed, or if the cluster remains leaderless although enough members appear able to participate.",
+                + "Absent if a voting member is not probed, or if the cluster remains leaderless although enough members appear able to participate. "
+                + "Never positive while there is neither a leader nor a healthy voting member.",
             c => GetView(c)?.FailureTolerance)
         .Gauge(
             "etcd_probe_cluster_member_mismatch",

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
@@ -20,6 +21,15 @@ internal static class EndpointMetrics
 
     // Connections are opened rarely, so there are only enough samples to show the order of magnitude.
     private static readonly double[] ConnectBounds = [0.001, 0.01, 0.1, 0.5, 1, 5];
+
+    /// <summary>The states from best to worst. A state's position is its public code, so the order must not change.</summary>
+    private static readonly EndpointState[] StatesByCode =
+    [
+        EndpointState.Healthy, EndpointState.Learner, EndpointState.Unknown, EndpointState.Slow, EndpointState.Defragmenting,
+        EndpointState.WatchStalled, EndpointState.ReadStalled, EndpointState.ApplyStalled, EndpointState.WriteStalled,
+        EndpointState.NoSpace, EndpointState.Corrupt, EndpointState.Foreign, EndpointState.NoLeader, EndpointState.Unauthorized,
+        EndpointState.TlsError, EndpointState.Unresponsive, EndpointState.Unreachable,
+    ];
 
     /// <summary>The metrics that are updated from the endpoint's probe events.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster, Label.Endpoint)
@@ -110,6 +120,13 @@ internal static class EndpointMetrics
             "state",
             EnumLabels.All<EndpointState>().Select(state => state.Label()),
             e => e.Endpoint.State.Label())
+        .Gauge(
+            "etcd_probe_endpoint_state_code",
+            "State of the endpoint as one number, for timelines. A higher number is worse: "
+                + $"{string.Join(", ", StatesByCode.Select(state => $"{GetCode(state)} {state.Label()}"))}. "
+                + "The display_name label is the member's name, or the endpoint if the name does not identify it.",
+            ["display_name"],
+            e => [new(GetCode(e.Endpoint.State), GetDisplayName(e))])
         .Gauge(
             "etcd_probe_endpoint_state_since_timestamp_seconds",
             "Unix time when this exporter saw the endpoint enter its current state.",
@@ -213,6 +230,21 @@ internal static class EndpointMetrics
             "Age of the oldest running probe of the endpoint at scrape time, or 0 if no probe is running.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(e.GetInFlightDuration(o).TotalSeconds, o.Operation.Label())));
+
+    public static int GetCode(EndpointState state) => Array.IndexOf(StatesByCode, state) + 1;
+
+    /// <summary>Dashboards merge the series that have the same name, so two endpoints of one member are named by their addresses.</summary>
+    private static string GetDisplayName(EvaluatedEndpoint endpoint)
+    {
+        var view = endpoint.Cluster.View;
+        return FindMember(endpoint.Endpoint) is (var id, { Length: > 0 } name)
+            && !MemberNames.IsShared(name, view.MemberList)
+            && endpoint.Cluster.Endpoints.Count(other => FindMember(other)?.Id == id) == 1
+                ? name
+                : endpoint.Endpoint.Label;
+
+        (ulong Id, string Name)? FindMember(EndpointHealth e) => e.Probes.Kind == EndpointKind.Gateway ? null : view.FindMember(e.Probes);
+    }
 
     /// <summary>A stall that began in this evaluation has no duration yet, and is reported as 1 ms because 0 means no stall.</summary>
     private static IEnumerable<Sample> GetWriteStallSamples(EvaluatedEndpoint endpoint)

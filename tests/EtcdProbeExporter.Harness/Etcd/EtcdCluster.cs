@@ -76,6 +76,15 @@ internal class EtcdCluster : IAsyncDisposable
         return found!;
     }
 
+    public async Task MoveLeaderAsync(EtcdMember successor)
+    {
+        var id = ulong.Parse((await GetMemberIdAsync(successor))!, CultureInfo.InvariantCulture);
+        if (await WaitForLeaderAsync() is var leader && leader != successor)
+        {
+            await EtcdctlAsync(["move-leader", id.ToString("x", CultureInfo.InvariantCulture)], leader.Endpoint);
+        }
+    }
+
     public async Task<EtcdMember> GetFollowerAsync()
     {
         var leader = await WaitForLeaderAsync();

@@ -106,12 +106,9 @@ public sealed class ShardingTests : IAsyncLifetime
         foreach (var (cluster, panel) in Faulty.SelectMany(cluster => panels.Select(panel => (cluster, panel))))
         {
             var total = 0;
-            foreach (var (_, type, expression) in panel)
+            foreach (var (_, type, _, expression) in panel)
             {
-                var query = Regex.Replace(
-                    Dashboards.UseRegexMatchers(expression),
-                    @"\$(__rate_interval|job|instance|etcd_cluster|endpoint)\b",
-                    variable => variable.Value switch { "$__rate_interval" => "1m", "$etcd_cluster" => cluster, _ => ".*" });
+                var query = Dashboards.Expand(Dashboards.Accelerate(expression), ("etcd_cluster", cluster));
                 var (error, series) = await _prometheus.CountSeriesAsync(query, instant: true);
                 total += series;
                 if (error is not null || (type == "stat" && series > 1))

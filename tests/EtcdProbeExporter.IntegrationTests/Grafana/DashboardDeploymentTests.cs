@@ -24,10 +24,11 @@ public sealed class DashboardDeploymentTests
         "WAL fsync latency (p99)",
     ];
 
-    private static readonly List<(string Panel, string Expression)> Queries =
+    private static readonly List<Dashboards.Query> Queries =
     [
-        .. Dashboards.All.SelectMany(dashboard => dashboard.Queries).Select(query => (query.Panel, query.Expression))
-            .Where(query => Regex.IsMatch(query.Expression, @"\b(etcd_probe_|process_(?!(open|max)_fds))")),
+        .. Dashboards.All.SelectMany(dashboard => dashboard.Queries)
+            .Where(query => Regex.IsMatch(query.Expression, @"\b(etcd_probe_|process_(?!(open|max)_fds))"))
+            .Where(query => !Regex.IsMatch(query.Expression, @"\betcd_(disk|network)_")),
     ];
 
     private static readonly List<string> Annotations = [.. Dashboards.All.SelectMany(dashboard => dashboard.AnnotationQueries)];
@@ -64,17 +65,17 @@ public sealed class DashboardDeploymentTests
     [ToolFact("promtool")]
     public Task No_panel_has_data_without_an_exporter() => RunAsync(
         [("process_resident_memory_bytes{job=\"exporters\",instance=\"other:9100\"}", "1+0x10")],
-        Queries.Select(query => Expect(query.Panel, Expand(query.Expression), null)));
+        Queries.Where(query => query.Legend != "exporter").Select(query => Expect(query.Panel, Expand(query.Expression), null)));
 
     [ToolFact("promtool")]
     public Task Every_panel_has_data_for_a_healthy_cluster() => RunAsync(
         [Healthy],
         [
-            .. Queries.Select(query => Expect(query.Panel, $"absent({Expand(query.Expression)})", null)),
+            .. Queries.Where(query => !query.IsConditional).Select(query => Expect(query.Panel, $"absent({Expand(query.Expression)})", null)),
             .. Values(("Unwritable clusters", 0), ("Clusters with conflicting leaders", 0), ("Unhealthy endpoints", 0), ("Writable", 1)),
             .. Values(("Split brain", 0), ("Failure tolerance", 1), ("Healthy voters", 3), ("Active alarms", 0)),
             .. Values(("Time without a leader", 0), ("Probe failures by reason", 0)),
-            Count("Leader", 1, ("leader", "m0 m0:2379")),
+            Count("Leader", 1, ("leader_name", "m0")),
         ]);
 
     [ToolFact("promtool")]
@@ -83,7 +84,7 @@ public sealed class DashboardDeploymentTests
         [
             .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Lowest failure tolerance", -1)),
             .. Values(("Healthy voters", 0), ("Time without a leader", 1), ("Cluster put error ratio", 1)),
-            Count("Leader", 1, ("leader", "none")),
+            Count("Leader", 1, ("leader_name", "none")),
         ]);
 
     [ToolFact("promtool")]
@@ -94,14 +95,14 @@ public sealed class DashboardDeploymentTests
     [ToolFact("promtool")]
     public Task Leader_in_the_highest_term_is_shown_if_exporters_disagree() => RunAsync(
         [Healthy, new("b:10379") { Leader = 1, Term = 6 }],
-        [Count("Leader", 1), Count("Leader", 1, ("leader", "m1 m1:2379"))]);
+        [Count("Leader", 1), Count("Leader", 1, ("leader_name", "m1"))]);
 
     [ToolFact("promtool")]
     public Task Panels_that_need_a_responding_member_have_no_data_if_none_responds() => RunAsync(
         [CutOff],
         [
             .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Failure tolerance", -2)),
-            .. Values(("Clusters with conflicting leaders", null), ("Split brain", null), ("Split-brain state", null), ("Leader", null)),
+            .. Values(("Clusters with conflicting leaders", null), ("Split brain", null), ("Leader", null)),
             .. Values(("Active alarms", null), ("Time without a leader", null), ("Consistency violations", null)),
             .. Values(("Member list mismatches", null), ("Leader changes per hour", null), ("Leader and term changes", null)),
         ]);
@@ -114,9 +115,9 @@ public sealed class DashboardDeploymentTests
         Sidecars(endpoint, "healthy"),
         [
             .. Values(("Unhealthy endpoints", 0), ("Healthy voters", 3), ("Leader claims", 1), ("Failure tolerance", null)),
-            .. Queries.Where(query => query.Panel != "Unhealthy endpoints" && Regex.IsMatch(query.Expression, @"by \([^)]*etcd_endpoint"))
-                .Select(query => Expect(query.Panel, $"count({Expand(query.Expression)})", 3)),
-            Count("Endpoint state", 1, ("etcd_endpoint", $"{endpoint} on node2")),
+            .. Queries.Where(query => Regex.IsMatch(query.Expression, @"by \([^)]*display_name"))
+                .Select(query => Expect(query.Panel, $"count(group by (display_name) ({Expand(query.Expression)}))", 3)),
+            Count("Member state", 1, ("display_name", "m2")),
         ]);
 
     [ToolTheory("promtool")]
@@ -126,7 +127,7 @@ public sealed class DashboardDeploymentTests
         Sidecars("127.0.0.1:2379", state),
         [
             .. Values(("Unhealthy endpoints", 1), ("Healthy voters", 2), ("Writable", 1), ("Unwritable clusters", 0)),
-            Count("Leader", 1, ("leader", "m0 127.0.0.1:2379")),
+            Count("Leader", 1, ("leader_name", "m0")),
             .. Values(("Time without a leader", 0), ("Cluster put error ratio", 0)),
             .. Annotations.Where(query => query.Contains("incident", StringComparison.Ordinal))
                 .Select(query => Expect("Incidents", $"count({Expand(query)})", 1)),
@@ -135,7 +136,38 @@ public sealed class DashboardDeploymentTests
     [ToolFact("promtool")]
     public Task Exporters_on_one_host_share_their_local_endpoints() => RunAsync(
         [Sidecars("127.0.0.1:2379", "unreachable")[2], Sidecars("127.0.0.1:2379", "unreachable")[2] with { Instance = "node2:10380" }],
-        [.. Values(("Unhealthy endpoints", 1)), Count("Endpoint state", 1)]);
+        [.. Values(("Unhealthy endpoints", 1)), Count("Member state", 1)]);
+
+    [ToolFact("promtool")]
+    public Task Sidecar_that_has_never_reached_its_member_is_named_after_its_host() => RunAsync(
+        [.. Sidecars("127.0.0.1:2379", "unreachable").Select(sidecar => sidecar with { KnowsNames = false })],
+        [Count("Members", 3), Count("Members", 1, ("display_name", "127.0.0.1:2379 on node2"))]);
+
+    [ToolFact("promtool")]
+    public Task Overview_of_300_clusters_ranks_the_unhealthy_ones_first_and_limits_its_graphs()
+    {
+        var fleet = Enumerable.Range(0, 297).Select(number => Healthy with { Cluster = $"c{number}" })
+            .Append(Clusters["member down"] with { Cluster = "member" })
+            .Append(Clusters["quorum lost"] with { Cluster = "quorum" })
+            .Append(Clusters["split brain and alarm"] with { Cluster = "split" });
+        var overview = Dashboards.All.Single(dashboard => dashboard.File == "etcd-overview.json").Queries.ToList();
+        var status = Expand(overview.Single(query => query.Legend == "status").Expression);
+        var timeline = Expand(overview.Single(query => query.Type == "state-timeline").Expression);
+
+        // Only the series that the overview reads are loaded, to keep the test quick.
+        var metrics = overview.SelectMany(query => Regex.Matches(query.Expression, @"etcd_probe_\w+").Select(m => m.Value)).ToHashSet();
+        return RunAsync(
+            fleet.SelectMany(exporter => exporter.GetSeries(Job)).Where(input => metrics.Contains(input.Series.Split('{')[0])),
+            [
+                Expect("Status", $"count({status})", 300),
+                new("Status", $"({status}) > 0", "10m", WithCluster("member", 1), WithCluster("quorum", 3), WithCluster("split", 4)),
+                new("Timeline", $"count by (etcd_cluster) (({timeline}) > 1)", "10m", WithCluster("member", 1), WithCluster("quorum", 3)),
+                .. overview.Where(query => query.Type is "timeseries" or "state-timeline")
+                    .Select(query => Expect(query.Panel, $"count({Expand(query.Expression)}) > 20", null)),
+            ]);
+
+        static (string, double) WithCluster(string name, double value) => ($"{{etcd_cluster=\"{name}\"}}", value);
+    }
 
     private static SimulatedExporter[] Sidecars(string endpoint, string lastState) =>
     [
@@ -148,8 +180,11 @@ public sealed class DashboardDeploymentTests
     private static Task AssertSameAsSingleExporterAsync(params SimulatedExporter[] exporters)
     {
         // Some annotation queries have no job filter, so they get one here.
-        var annotations = Annotations.Select(query => (Panel: "annotation", Expression: Dashboards.UseRegexMatchers(query).Replace(
-            "{etcd_cluster", "{job=~\"$job\",etcd_cluster", StringComparison.Ordinal)));
+        var annotations = Annotations.Select(query => new Dashboards.Query(
+            "annotation",
+            "",
+            "",
+            Dashboards.UseRegexMatchers(query).Replace("{etcd_cluster", "{job=~\"$job\",etcd_cluster", StringComparison.Ordinal)));
         return RunAsync(
             exporters.SelectMany(exporter => exporter.GetSeries(Job)).Concat(exporters[0].GetSeries(ReferenceJob)),
             Queries.Concat(annotations).Select(query =>
@@ -167,11 +202,11 @@ public sealed class DashboardDeploymentTests
     }
 
     /// <summary>Expects the first query of each panel to add up to the given value. Null stands for no data.</summary>
-    private static IEnumerable<object> Values(params (string Panel, int? Value)[] panels) =>
+    private static IEnumerable<PromQlCheck> Values(params (string Panel, int? Value)[] panels) =>
         panels.Select(panel => Expect(panel.Panel, $"round(sum({GetFirstQuery(panel.Panel)}), 0.125)", panel.Value));
 
     /// <summary>Expects the number of series of a panel, optionally only of those with one label value.</summary>
-    private static object Count(string panel, int count, (string Name, string Value)? label = null)
+    private static PromQlCheck Count(string panel, int count, (string Name, string Value)? label = null)
     {
         var filter = label is var (name, value) ? $" and on ({name}) label_replace(vector(1), '{name}', '{value}', '', '')" : "";
         return Expect(panel, $"count(({GetFirstQuery(panel)}){filter})", count);
@@ -179,41 +214,14 @@ public sealed class DashboardDeploymentTests
 
     private static string GetFirstQuery(string panel) => Expand(Queries.First(query => query.Panel == panel).Expression);
 
-    private static string Expand(string query, string job = Job) => Regex.Replace(
-        Dashboards.UseRegexMatchers(query).Replace("$__rate_interval", "4m", StringComparison.Ordinal)
-            .Replace("$job", job, StringComparison.Ordinal),
-        @"\$(instance|etcd_cluster|endpoint)\b",
-        ".+");
+    private static string Expand(string query, string job = Job) => Dashboards.Expand(query, ("job", job));
 
-    /// <summary>Creates a <c>promql_expr_test</c>. The PromQL comment names the panel in promtool's report.</summary>
-    private static object Expect(string panel, string expression, int? value) => new
-    {
-        expr = $"# {panel}\n{expression}",
-        eval_time = "10m",
-        exp_samples = value is null ? [] : new[] { new { labels = "{}", value } },
-    };
+    private static PromQlCheck Expect(string panel, string expression, int? value) =>
+        new(panel, expression, "10m", value is null ? [] : [("{}", value.Value)]);
 
-    private static Task RunAsync(SimulatedExporter[] exporters, IEnumerable<object> checks) =>
+    private static Task RunAsync(SimulatedExporter[] exporters, IEnumerable<PromQlCheck> checks) =>
         RunAsync(exporters.SelectMany(exporter => exporter.GetSeries(Job)), checks);
 
-    private static async Task RunAsync(IEnumerable<(string Series, string Values)> series, IEnumerable<object> checks)
-    {
-        var test = new
-        {
-            interval = "1m",
-            input_series = series.Select(input => new { series = input.Series, values = input.Values }),
-            promql_expr_test = checks.ToList(),
-        };
-        test.promql_expr_test.Should().NotBeEmpty();
-        var file = Path.GetTempFileName();
-        try
-        {
-            await File.WriteAllTextAsync(file, JsonSerializer.Serialize(new { tests = new[] { test } }));
-            (await RunningProcess.RunAsync("promtool", ["test", "rules", file])).Should().Contain("SUCCESS");
-        }
-        finally
-        {
-            File.Delete(file);
-        }
-    }
+    private static Task RunAsync(IEnumerable<(string Series, string Values)> series, IEnumerable<PromQlCheck> checks) =>
+        PromQlCheck.RunAsync("1m", series, checks);
 }

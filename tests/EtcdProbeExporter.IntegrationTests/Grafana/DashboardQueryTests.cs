@@ -58,9 +58,11 @@ public sealed class DashboardQueryTests
         var problems = new List<string>();
         foreach (var dashboard in Dashboards.All)
         {
-            foreach (var (panel, type, expression) in dashboard.Queries)
+            foreach (var query in dashboard.Queries)
             {
-                await CheckQueryAsync($"{dashboard.File} {panel}", panel, expression, type is "stat" or "table", type is "stat");
+                var (panel, type, _, expression) = query;
+                await CheckQueryAsync(
+                    $"{dashboard.File} {panel}", panel, expression, type is "stat" or "table", type is "stat", query.IsConditional);
             }
 
             foreach (var query in dashboard.AnnotationQueries)
@@ -90,18 +92,16 @@ public sealed class DashboardQueryTests
 
         problems.Should().BeEmpty();
 
-        async Task CheckQueryAsync(string source, string panel, string expression, bool instant, bool isTile = false)
+        async Task CheckQueryAsync(
+            string source, string panel, string expression, bool instant, bool isTile = false, bool isConditional = false)
         {
-            var query = Regex.Replace(
-                Dashboards.UseRegexMatchers(expression).Replace("$__rate_interval", "15s", StringComparison.Ordinal),
-                @"\$(job|instance|etcd_cluster|endpoint)\b",
-                ".*");
+            var query = Dashboards.Expand(Dashboards.Accelerate(expression), ("__rate_interval", "15s"), ("__interval", "2s"));
             var (error, series) = await prometheus.CountSeriesAsync(query, instant);
             if (error is not null)
             {
                 problems.Add($"{source}: {error}: {query}");
             }
-            else if (series == 0 && !MayBeEmpty.ContainsKey(panel))
+            else if (series == 0 && !isConditional && !MayBeEmpty.ContainsKey(panel))
             {
                 problems.Add($"{source}: no data: {query}");
             }

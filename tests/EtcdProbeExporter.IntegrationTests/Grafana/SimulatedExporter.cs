@@ -1,6 +1,7 @@
 using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.IntegrationTests.Grafana;
 
@@ -17,6 +18,10 @@ internal sealed record SimulatedExporter(string Instance)
     /// <summary>The label of the only endpoint of a sidecar. By default, each endpoint is named after its member.</summary>
     public string? LocalEndpoint { get; init; }
 
+    public string Cluster { get; init; } = "prod";
+
+    public bool KnowsNames { get; init; } = true;
+
     public int Leader { get; init; }
 
     public int Term { get; init; } = 5;
@@ -31,11 +36,13 @@ internal sealed record SimulatedExporter(string Instance)
 
     private bool IsWritable => States.Contains("healthy");
 
+    private string? Cause => States.FirstOrDefault(state => state is not (null or "healthy"));
+
     /// <summary>Returns the series and their values in promtool's notation, with one sample per minute.</summary>
     public IEnumerable<(string Series, string Values)> GetSeries(string job)
     {
         var target = $"job=\"{job}\",instance=\"{Instance}\"";
-        var cluster = $"{target},etcd_cluster=\"prod\"";
+        var cluster = $"{target},etcd_cluster=\"{Cluster}\"";
         return GetClusterSeries(cluster)
             .Concat(Probed.SelectMany(member => GetEndpointSeries($"{cluster},etcd_endpoint=\"{GetEndpoint(member)}\"", member)))
             .Concat(Histogram("exporter_scheduler_lag_seconds", target, 60))
@@ -71,6 +78,7 @@ internal sealed record SimulatedExporter(string Instance)
         [
             Gauge("cluster_writable", labels, IsWritable),
             Gauge("cluster_has_leader", labels, IsWritable),
+            Gauge("cluster_incident_open", labels, Cause is not null),
             Gauge("cluster_success", put, IsWritable),
             Gauge("cluster_members_healthy", labels, States.Count(state => state == "healthy")),
             Gauge("cluster_members_answering", labels, Responding),
@@ -109,9 +117,10 @@ internal sealed record SimulatedExporter(string Instance)
                 Gauge("cluster_leaders_claimed_in_max_term", labels, States[Leader] == "healthy"));
         }
 
-        if (States.FirstOrDefault(state => state is not (null or "healthy")) is { } cause)
+        if (Cause is not null)
         {
-            series.Add(Gauge("cluster_incident_info", $"{labels},cause=\"{cause}\"", 1));
+            series.Add(Gauge("cluster_incident_info", $"{labels},cause=\"{Cause}\"", 1));
+            series.Add(Gauge("cluster_diagnosis_rank", $"{labels},diagnosis=\"{Cause}\",first_step=\"Fix it.\"", IsWritable ? 1 : 5));
         }
 
         return series;
@@ -120,12 +129,14 @@ internal sealed record SimulatedExporter(string Instance)
     private List<(string, string)> GetEndpointSeries(string labels, int member)
     {
         var healthy = States[member] == "healthy";
+        var code = EndpointMetrics.GetCode(EnumLabels.All<EndpointState>().Single(state => state.Label() == States[member]));
         var put = $"{labels},operation=\"put\"";
         var identity = $"{labels},member_id=\"{member}\",member_name=\"m{member}\"";
         List<(string, string)> series =
         [
             Gauge("endpoint_configured", labels, 1),
             Gauge("endpoint_member_info", identity, 1),
+            Gauge("endpoint_state_code", $"{labels},display_name=\"{(KnowsNames ? $"m{member}" : GetEndpoint(member))}\"", code),
             Gauge("in_flight_seconds", put, healthy ? 0 : 2),
             Gauge("last_success_timestamp_seconds", put, healthy ? 599 : 1),
             Gauge("tls_peer_certificate_not_after_timestamp_seconds", labels, 9000),

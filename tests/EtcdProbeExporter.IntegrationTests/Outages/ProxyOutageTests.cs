@@ -38,9 +38,7 @@ public sealed class ProxyOutageTests
         var frozen = etcd.Members.First(m => connected is null ? m != leader : m.Name == connected);
         if (frozen == leader)
         {
-            var successor = await EtcdCluster.GetMemberIdAsync(etcd.Members.First(m => m != leader));
-            var hexId = ulong.Parse(successor!, CultureInfo.InvariantCulture).ToString("x", CultureInfo.InvariantCulture);
-            await etcd.EtcdctlAsync(["move-leader", hexId], leader.Endpoint);
+            await etcd.MoveLeaderAsync(etcd.Members.First(m => m != leader));
         }
 
         var before = await exporter.ScrapeAsync();

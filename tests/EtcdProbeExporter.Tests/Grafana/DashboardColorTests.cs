@@ -27,12 +27,13 @@ public sealed class DashboardColorTests
     public void Display_model_agrees_with_Grafana(string config, int? value, string text, string color) =>
         GrafanaDisplay.Show(JsonNode.Parse(config)!, value).Should().Be((text, color));
 
+    /// <summary>A member's row among the leaders is empty while another member leads, which is not missing data.</summary>
     [Theory]
     [InlineData("stat")]
     [InlineData("state-timeline")]
     [InlineData("table")]
-    public void Missing_data_is_gray_and_labeled(string type) => GetPanels(type).Should().NotBeEmpty().And.AllSatisfy(panel =>
-        GrafanaDisplay.Show(GetDefaults(panel), null).Should().Be(NoData, GetTitle(panel)));
+    public void Missing_data_is_gray_and_labeled(string type) => GetPanels(type).Where(panel => GetTitle(panel) != "Leaders and terms")
+        .Should().NotBeEmpty().And.AllSatisfy(panel => GrafanaDisplay.Show(GetDefaults(panel), null).Should().Be(NoData, GetTitle(panel)));
 
     [Fact]
     public void Table_columns_with_their_own_mappings_show_missing_data_in_gray() => GetPanels("table")
@@ -54,7 +55,9 @@ public sealed class DashboardColorTests
     public void Graphs_leave_a_gap_for_missing_data() => GetPanels("timeseries").Should().NotBeEmpty().And.AllSatisfy(panel =>
     {
         ((bool?)GetDefaults(panel)["custom"]!["spanNulls"]).Should().BeFalse(GetTitle(panel));
-        GetDefaults(panel)["noValue"].Should().BeNull("it would replace the missing data of {0}", GetTitle(panel));
+        ((string?)GetDefaults(panel)["custom"]!["showPoints"]).Should().Be("auto", "{0} must draw a single point", GetTitle(panel));
+        double.TryParse((string?)GetDefaults(panel)["noValue"], out _).Should()
+            .BeFalse("a number would replace the missing data of {0}", GetTitle(panel));
     });
 
     [Theory]
@@ -82,11 +85,11 @@ public sealed class DashboardColorTests
     /// (grafana/grafana, public/app/core/components/TimelineChart/utils.ts: getFieldLegendItem).
     /// </summary>
     [Fact]
-    public void State_timelines_have_text_and_a_legend() => GetPanels("state-timeline").Should().HaveCount(3).And.AllSatisfy(panel =>
+    public void State_timelines_have_text_and_a_legend() => GetPanels("state-timeline").Should().NotBeEmpty().And.AllSatisfy(panel =>
     {
         ((string?)GetDefaults(panel)["color"]?["mode"]).Should().Be("fixed");
         ((string?)panel["options"]!["showValue"]).Should().Be("auto");
-        ((bool?)panel["options"]!["legend"]!["showLegend"]).Should().BeTrue();
+        ((bool?)panel["options"]!["legend"]!["showLegend"]).Should().Be(GetTitle(panel) != "Leaders and terms", "a term is not a state");
     });
 
     [Fact]

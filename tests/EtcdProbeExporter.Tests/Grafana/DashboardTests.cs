@@ -57,6 +57,8 @@ public sealed class DashboardTests
         source.GetProperty("type").GetString().Should().Be("datasource");
         source.GetProperty("query").GetString().Should().Be("prometheus");
         source.GetProperty("label").GetString().Should().Be("Data source");
+        source.GetProperty("current").Deserialize<Dictionary<string, string>>().Should().Equal(
+            new Dictionary<string, string> { ["text"] = "default", ["value"] = "default" }, "Grafana otherwise selects the first by name");
         foreach (var (name, label) in new[] { ("job", "Job"), ("instance", "Instance") })
         {
             var variable = dashboard.Variable(name);
@@ -96,11 +98,12 @@ public sealed class DashboardTests
     [MemberData(nameof(Files))]
     public void Panels_have_unique_IDs_and_do_not_overlap(string file)
     {
-        var all = GetDashboard(file).Json.GetProperty("panels").EnumerateArray().ToList();
-        all.Select(p => p.GetProperty("id").GetInt32()).Should().OnlyHaveUniqueItems();
-        var cells = all.SelectMany(GetCells).ToList();
+        var dashboard = GetDashboard(file);
+        var nested = dashboard.TopLevel.Where(item => item.GetProperty("type").GetString() == "row").Select(Dashboards.Dashboard.GetPanels);
 
-        cells.Should().OnlyHaveUniqueItems().And.OnlyContain(c => c.X < 24);
+        dashboard.TopLevel.Concat(nested.SelectMany(row => row)).Select(p => p.GetProperty("id").GetInt32()).Should().OnlyHaveUniqueItems();
+        nested.Append(dashboard.TopLevel).Should().AllSatisfy(group =>
+            group.SelectMany(GetCells).Should().OnlyHaveUniqueItems().And.NotContain(c => c.X >= 24));
 
         static IEnumerable<(int X, int Y)> GetCells(JsonElement panel)
         {
@@ -117,24 +120,57 @@ public sealed class DashboardTests
     [MemberData(nameof(Files))]
     public void Queries_filter_by_variables_and_use_allowed_rate_windows(string file)
     {
-        foreach (var (panel, _, expression) in GetDashboard(file).Queries)
+        foreach (var (panel, _, _, expression) in GetDashboard(file).Queries)
         {
             Regex.Matches(expression, @"(?:rate|increase|deriv)\([^\[]*\[([^\]]+)\]").Select(m => m.Groups[1].Value)
-                .Except(["$__rate_interval", "1h"]).Should().BeEmpty(panel);
+                .Except(["$__rate_interval", "$__range", "2m", "1h"]).Should().BeEmpty(panel);
             if (!Dashboards.UseRegexMatchers(expression).Contains(Dashboards.AnyClusterMatcher, StringComparison.Ordinal))
             {
                 expression.Should().ContainAny(["process_", "etcd_probe_exporter_scheduler_lag", "etcd_probe_disk_"], panel);
             }
 
-            expression.Should().Contain("job=~\"$job\"", panel).And.Contain("instance=~\"$instance\"", panel);
+            // On the cluster dashboard, these variables select exporters, and so cannot apply to etcd's own metrics.
+            if (file != "etcd-cluster.json" || expression.Contains("etcd_probe_", StringComparison.Ordinal))
+            {
+                expression.Should().Contain("job=~\"$job\"", panel).And.Contain("instance=~\"$instance\"", panel);
+            }
         }
     }
 
     [Theory]
     [MemberData(nameof(Files))]
+    public void Queries_are_short_enough_to_read(string file) =>
+        GetDashboard(file).Queries.Select(query => query.Expression).Concat(GetDashboard(file).AnnotationQueries)
+            .Select(query => Regex.Replace(Regex.Replace(query, """\w+=~?"\$[a-z{][^"]*",?""", ""), @"\s+", " ").Replace("{}", ""))
+            .Should().AllSatisfy(query => query.Length.Should().BeLessThanOrEqualTo(600, query));
+
+    [Fact]
+    public void First_screen_of_the_cluster_dashboard_answers_the_on_call_questions()
+    {
+        var items = GetDashboard("etcd-cluster.json").TopLevel.ToLookup(item => item.GetProperty("type").GetString() == "row");
+
+        items[false].Select(panel => panel.GetProperty("title").GetString()).Should().ContainInOrder(
+            "Writable", "Leader", "Raft term", "Split brain", "Diagnosis", "Members", "Put latency (p99)", "WAL fsync latency (p99)",
+            "Backend commit latency (p99)", "Leaders and terms");
+        items[false].Select(panel => panel.GetProperty("gridPos"))
+            .Max(position => position.GetProperty("y").GetInt32() + position.GetProperty("h").GetInt32()).Should().Be(22);
+        items[true].Should().NotBeEmpty().And.AllSatisfy(row => row.GetProperty("collapsed").GetBoolean().Should().BeTrue());
+    }
+
+    /// <summary>A range query returns only the value at each step, which would hide a fault between two steps.</summary>
+    [Theory]
+    [MemberData(nameof(Files))]
+    public void Timelines_ages_and_incident_markers_cover_each_whole_step(string file) => GetDashboard(file).Queries
+        .Where(query => query.Type == "state-timeline" || Regex.IsMatch(query.Expression, "in_flight_seconds|last_success_timestamp"))
+        .Select(query => query.Expression)
+        .Concat(GetDashboard(file).AnnotationQueries.Where(query => query.Contains("incident_info", StringComparison.Ordinal)))
+        .Should().NotBeEmpty().And.AllSatisfy(query => query.Should().MatchRegex(@"(?s)(max|min)_over_time\(.*\[\$__(rate_)?interval"));
+
+    [Theory]
+    [MemberData(nameof(Files))]
     public void Counters_are_queried_only_with_rate_or_increase(string file)
     {
-        foreach (var (panel, _, expression) in GetDashboard(file).Queries)
+        foreach (var (panel, _, _, expression) in GetDashboard(file).Queries)
         {
             foreach (var counter in Regex.Matches(expression, @"\b(\w+_total)\b").Select(m => m.Groups[1])
                 .Where(g => !GaugesWithTotalSuffix.Contains(g.Value)))
@@ -170,32 +206,20 @@ public sealed class DashboardTests
         used.Should().NotBeEmpty().And.BeSubsetOf(known);
     }
 
-    /// <summary>Every state timeline must map each endpoint state to a label and a color.</summary>
     [Theory]
     [InlineData("etcd-cluster.json")]
     [InlineData("etcd-overview.json")]
-    public void State_timelines_map_every_endpoint_state_to_a_label_and_color(string file)
+    public void State_timeline_maps_every_state_code_to_its_label_and_a_color(string file)
     {
-        var timelines = GetDashboard(file).Panels.Where(p => p.GetProperty("type").GetString() == "state-timeline"
-            && p.GetProperty("targets")[0].GetProperty("expr").GetString()!.Contains("etcd_probe_endpoint_state", StringComparison.Ordinal))
-                .ToList();
+        var timeline = GetDashboard(file).Panels
+            .Single(p => p.GetProperty("title").GetString()!.StartsWith("Member state", StringComparison.Ordinal));
+        var mappings = timeline.GetProperty("fieldConfig").GetProperty("defaults").GetProperty("mappings")[0].GetProperty("options")
+            .EnumerateObject().ToList();
 
-        foreach (var timeline in timelines)
-        {
-            var mappings = timeline.GetProperty("fieldConfig").GetProperty("defaults").GetProperty("mappings")[0].GetProperty("options")
-                .EnumerateObject()
-                .ToDictionary(o => o.Name, o =>
-                    (Text: o.Value.GetProperty("text").GetString()!, Color: o.Value.GetProperty("color").GetString()!));
-            var expression = timeline.GetProperty("targets")[0].GetProperty("expr").GetString()!;
-
-            mappings.Values.Select(w => w.Text).Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()), file);
-            mappings.Should().AllSatisfy(mapping =>
-                expression.Should().MatchRegex($@"\b{mapping.Key} \* \([^)]*state=""{mapping.Value.Text}"""));
-            mappings["1"].Should().Be(("healthy", "green"));
-            mappings.Values.Count(w => w.Color == "green").Should().Be(1, "only the healthy state is green");
-        }
-
-        (file == "etcd-overview.json" || timelines.Count > 0).Should().BeTrue();
+        mappings.Select(mapping => $"{mapping.Name} {mapping.Value.GetProperty("text")}").Should()
+            .BeEquivalentTo(EnumLabels.All<EndpointState>().Select(state => $"{EndpointMetrics.GetCode(state)} {state.Label()}"));
+        mappings.Where(mapping => mapping.Value.GetProperty("color").GetString() == "green").Select(mapping => mapping.Name).Should()
+            .Equal(["1"], "only the healthy state is green");
     }
 
     private static Dashboards.Dashboard GetDashboard(string file) => Dashboards.All.Single(d => d.File == file);

@@ -6,6 +6,9 @@ namespace EtcdProbeExporter.Tests.Grafana;
 /// <summary>Checks that variable values reach queries and links intact, including All and names such as <c>prod (eu+1)</c>.</summary>
 public sealed class DashboardVariableTests
 {
+    /// <summary>The parameters that come from Grafana's own variables: the time range, and the table cell that was clicked.</summary>
+    private static readonly string[] BuiltInParameters = ["${__url_time_range}", "var-etcd_cluster=${__value.text:percentencode}"];
+
     public static TheoryData<string> Files { get; } = [.. Dashboards.All.Select(d => d.File)];
 
     /// <summary>
@@ -35,7 +38,7 @@ public sealed class DashboardVariableTests
         foreach (Match link in links)
         {
             var target = Dashboards.All.Single(d => d.Json.GetProperty("uid").GetString() == link.Groups["uid"].Value);
-            foreach (var parameter in link.Groups["parameter"].Captures.Select(capture => capture.Value))
+            foreach (var parameter in link.Groups["parameter"].Captures.Select(capture => capture.Value).Except(BuiltInParameters))
             {
                 var match = Regex.Match(
                     parameter, @"^(?:\$\{(?<to>(?<from>\w+)):queryparam|var-(?<to>\w+)=\$\{(?<from>\w+):percentencode)\}$");

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
@@ -16,8 +17,12 @@ public sealed class ElectionTimeoutTests
     [InlineData(0.1, 10)]
     [InlineData(1, 10)]
     [InlineData(5, 26)]
-    public void Failure_tolerance_becomes_unknown_when_the_election_is_overdue(double electionTimeout, int seconds) =>
-        GetSecondsUntil(electionTimeout, [0, 0, 0], state => state.View.FailureTolerance is null).Should().Be(seconds);
+    public void Failure_tolerance_of_zero_becomes_unknown_when_the_election_is_overdue(double electionTimeout, int seconds) =>
+        GetSecondsUntil(electionTimeout, [0, 0, null], state => state.View.FailureTolerance is null).Should().Be(seconds);
+
+    [Fact]
+    public void Failure_tolerance_is_not_positive_without_a_leader_and_a_healthy_voter() =>
+        GetSecondsUntil(5, [0, 0, 0], state => state.View.FailureTolerance is null).Should().Be(0);
 
     /// <summary>The overlap of the claims is known from the second evaluation on.</summary>
     [Theory]
@@ -54,18 +59,25 @@ public sealed class ElectionTimeoutTests
     private static RaftTiming GetTiming(double electionTimeout) =>
         new EvaluationTiming(new ProbeConfiguration { ElectionTimeout = TimeSpan.FromSeconds(electionTimeout) }).Raft;
 
-    /// <summary>Evaluates three members that report the given leaders once per second, until the condition holds.</summary>
-    private static int GetSecondsUntil(double electionTimeout, ulong[] leaders, Func<ClusterState, bool> condition)
+    /// <summary>Evaluates three members that report the given leaders once per second, until the condition holds. Null is down.</summary>
+    private static int GetSecondsUntil(double electionTimeout, ulong?[] leaders, Func<ClusterState, bool> condition)
     {
         var evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3), raftTiming: GetTiming(electionTimeout));
         return Enumerable.Range(0, 60).First(second =>
         {
-            var endpoints = leaders.Select((leader, i) => TestMembers.Status((ulong)i + 1, leader)).Select(status =>
-                TestClusters.CreateEndpoint((int)status.MemberId, status) with
-                {
-                    Sample = new StatusSample($"m{status.MemberId}:2379", status, At(second), At(second + 0.01)),
-                });
+            var endpoints = leaders.Select((leader, i) => leader is null
+                ? CreateStoppedEndpoint(i + 1)
+                : CreateEndpoint(TestMembers.Status((ulong)i + 1, leader.Value), second));
             return condition(evaluator.Evaluate(TestClusters.CreateSnapshot([.. endpoints], writable: false), At(second + 0.5)));
         });
     }
+
+    private static EndpointSnapshot CreateEndpoint(MemberStatus status, int second) =>
+        TestClusters.CreateEndpoint((int)status.MemberId, status) with
+        {
+            Sample = new StatusSample($"m{status.MemberId}:2379", status, At(second), At(second + 0.01)),
+        };
+
+    private static EndpointSnapshot CreateStoppedEndpoint(int number) => TestClusters.CreateEndpoint(
+        number, null, 3, [.. Enum.GetValues<ProbeOperation>().Select(operation => (operation, FailureReason.Connect, "refused"))]);
 }

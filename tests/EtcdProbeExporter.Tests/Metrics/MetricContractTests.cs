@@ -25,6 +25,7 @@ public sealed class MetricContractTests
         "etcd_probe_endpoint_member_info gauge etcd_cluster,etcd_endpoint,member_id,member_name",
         "etcd_probe_endpoint_info gauge etcd_cluster,etcd_endpoint,kind",
         "etcd_probe_endpoint_state gauge etcd_cluster,etcd_endpoint,state",
+        "etcd_probe_endpoint_state_code gauge etcd_cluster,etcd_endpoint,display_name",
         "etcd_probe_endpoint_stall_info gauge etcd_cluster,etcd_endpoint,where",
         "etcd_probe_endpoint_stall_seconds gauge etcd_cluster,etcd_endpoint,kind",
         "etcd_probe_endpoint_write_stall_seconds gauge etcd_cluster,etcd_endpoint,kind",
