@@ -35,7 +35,7 @@ public sealed class MemberMetricsTests
             string[] others = ["window_seconds", "cpu_cores", "resident_memory_bytes", "writes_per_second", "open_files", "max_open_files"];
             others.Should().AllSatisfy(name => member.GetProperty(name).GetDouble().Should().BePositive(name));
             member.GetProperty("leader_changes").ValueKind.Should().Be(JsonValueKind.Number);
-            member.GetProperty("peer_round_trip_p99_seconds").ValueKind.Should().Be(JsonValueKind.Number);
+            member.GetProperty("peers")[0].GetProperty("round_trip_p99_seconds").ValueKind.Should().Be(JsonValueKind.Number);
         });
     }
 
