@@ -22,6 +22,10 @@ internal static class EndpointMetrics
     // Connections are opened rarely, so there are only enough samples to show the order of magnitude.
     private static readonly double[] ConnectBounds = [0.001, 0.01, 0.1, 0.5, 1, 5];
 
+#pragma warning disable RS0030 // This reads no variable. The name only tells apart exporters that probe the same local address.
+    private static readonly string MachineName = Environment.MachineName;
+#pragma warning restore RS0030
+
     /// <summary>The states from best to worst. A state's position is its public code, so the order must not change.</summary>
     private static readonly EndpointState[] StatesByCode =
     [
@@ -233,7 +237,10 @@ internal static class EndpointMetrics
 
     public static int GetCode(EndpointState state) => Array.IndexOf(StatesByCode, state) + 1;
 
-    /// <summary>Dashboards merge the series that have the same name, so two endpoints of one member are named by their addresses.</summary>
+    /// <summary>
+    /// Dashboards merge the series that have the same name. Two endpoints of one member are therefore named by their addresses, and a local
+    /// address by its host too, because every sidecar has the same one.
+    /// </summary>
     private static string GetDisplayName(EvaluatedEndpoint endpoint)
     {
         var view = endpoint.Cluster.View;
@@ -241,6 +248,7 @@ internal static class EndpointMetrics
             && !MemberNames.IsShared(name, view.MemberList)
             && endpoint.Cluster.Endpoints.Count(other => FindMember(other)?.Id == id) == 1
                 ? name
+                : endpoint.Probes.Address is { IsLoopback: true, Name: null } ? $"{endpoint.Endpoint.Label} on {MachineName}"
                 : endpoint.Endpoint.Label;
 
         (ulong Id, string Name)? FindMember(EndpointHealth e) => e.Probes.Kind == EndpointKind.Gateway ? null : view.FindMember(e.Probes);

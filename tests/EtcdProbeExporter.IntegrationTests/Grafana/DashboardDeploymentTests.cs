@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Grafana;
@@ -71,7 +69,8 @@ public sealed class DashboardDeploymentTests
     public Task Every_panel_has_data_for_a_healthy_cluster() => RunAsync(
         [Healthy],
         [
-            .. Queries.Where(query => !query.IsConditional).Select(query => Expect(query.Panel, $"absent({Expand(query.Expression)})", null)),
+            .. Queries.Where(query => !query.IsConditional)
+                .Select(query => Expect(query.Panel, $"absent({Expand(query.Expression)})", null)),
             .. Values(("Unwritable clusters", 0), ("Clusters with conflicting leaders", 0), ("Unhealthy endpoints", 0), ("Writable", 1)),
             .. Values(("Split brain", 0), ("Failure tolerance", 1), ("Healthy voters", 3), ("Active alarms", 0)),
             .. Values(("Time without a leader", 0), ("Probe failures by reason", 0)),
@@ -115,7 +114,8 @@ public sealed class DashboardDeploymentTests
         Sidecars(endpoint, "healthy"),
         [
             .. Values(("Unhealthy endpoints", 0), ("Healthy voters", 3), ("Leader claims", 1), ("Failure tolerance", null)),
-            .. Queries.Where(query => Regex.IsMatch(query.Expression, @"by \([^)]*display_name"))
+            Status(0),
+            .. Queries.Where(query => query.Legend != "status" && Regex.IsMatch(query.Expression, @"by \([^)]*display_name"))
                 .Select(query => Expect(query.Panel, $"count(group by (display_name) ({Expand(query.Expression)}))", 3)),
             Count("Member state", 1, ("display_name", "m2")),
         ]);
@@ -129,6 +129,7 @@ public sealed class DashboardDeploymentTests
             .. Values(("Unhealthy endpoints", 1), ("Healthy voters", 2), ("Writable", 1), ("Unwritable clusters", 0)),
             Count("Leader", 1, ("leader_name", "m0")),
             .. Values(("Time without a leader", 0), ("Cluster put error ratio", 0)),
+            Status(1),
             .. Annotations.Where(query => query.Contains("incident", StringComparison.Ordinal))
                 .Select(query => Expect("Incidents", $"count({Expand(query)})", 1)),
         ]);
@@ -139,9 +140,42 @@ public sealed class DashboardDeploymentTests
         [.. Values(("Unhealthy endpoints", 1)), Count("Member state", 1)]);
 
     [ToolFact("promtool")]
-    public Task Sidecar_that_has_never_reached_its_member_is_named_after_its_host() => RunAsync(
+    public Task Sidecars_that_do_not_know_the_member_names_are_shown_separately() => RunAsync(
         [.. Sidecars("127.0.0.1:2379", "unreachable").Select(sidecar => sidecar with { KnowsNames = false })],
-        [Count("Members", 3), Count("Members", 1, ("display_name", "127.0.0.1:2379 on node2"))]);
+        [
+            Count("Members", 3),
+            Count("Members", 1, ("display_name", "127.0.0.1:2379 on node2")),
+            Count("Member state (worst 20)", 3),
+            Count("Put latency (p99)", 3),
+        ]);
+
+    [ToolFact("promtool")]
+    public Task Exporter_that_has_never_reached_the_cluster_adds_no_members() => RunAsync(
+        [Healthy, CutOff with { KnowsNames = false }],
+        [.. Values(("Members", 3), ("Member state", 3), ("Member state (worst 20)", 3)), Status(0)]);
+
+    [ToolFact("promtool")]
+    public Task Member_that_is_down_together_with_its_sidecar_keeps_its_row() => RunAsync(
+        Sidecars("127.0.0.1:2379", "healthy").SelectMany(sidecar => sidecar.GetSeries(Job)
+            .Select(input => sidecar.States[2] is null ? input : (input.Series, "1 1 stale"))),
+        [Count("Members", 3), Status(1)]);
+
+    [ToolFact("promtool")]
+    public Task Latency_is_shown_for_an_older_exporter_that_two_Prometheus_replicas_scrape() => RunAsync(
+        from replica in Enumerable.Range(0, 2)
+        from input in Healthy.GetSeries(Job)
+        where !input.Series.Contains("state_code", StringComparison.Ordinal)
+        select (input.Series.Replace("{", $"{{replica=\"{replica}\",", StringComparison.Ordinal), input.Values),
+        [Count("Put latency (p99)", 3)]);
+
+    [ToolFact("promtool")]
+    public Task Latency_is_shown_with_a_scrape_interval_of_two_minutes() =>
+        PromQlCheck.RunAsync("2m", Healthy.GetSeries(Job), [Count("Put latency (p99)", 3) with { Time = "11m30s" }]);
+
+    [ToolFact("promtool")]
+    public Task Leader_with_the_default_name_is_shown_by_its_endpoint() => RunAsync(
+        Healthy.GetSeries(Job).Select(input => (input.Series.Replace("name=\"m0\"", "name=\"default\""), input.Values)),
+        [Count("Leader", 1, ("leader_name", "m0:2379")), Count("Leaders and terms", 1, ("leader_name", "m0:2379"))]);
 
     [ToolFact("promtool")]
     public Task Overview_of_300_clusters_ranks_the_unhealthy_ones_first_and_limits_its_graphs()
@@ -211,6 +245,10 @@ public sealed class DashboardDeploymentTests
         var filter = label is var (name, value) ? $" and on ({name}) label_replace(vector(1), '{name}', '{value}', '', '')" : "";
         return Expect(panel, $"count(({GetFirstQuery(panel)}){filter})", count);
     }
+
+    /// <summary>Expects the code in the Status column of the overview.</summary>
+    private static PromQlCheck Status(int code) =>
+        Expect("Status", $"sum({Expand(Queries.Single(query => query.Legend == "status").Expression)})", code);
 
     private static string GetFirstQuery(string panel) => Expand(Queries.First(query => query.Panel == panel).Expression);
 

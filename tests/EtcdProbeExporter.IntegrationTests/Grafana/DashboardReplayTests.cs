@@ -156,7 +156,7 @@ public sealed class DashboardReplayTests
         DuringFault,
         ("{}", tile.Value)));
 
-    /// <summary>Expects one row in the panel, from the query with the given legend, that has a first step and matches the pattern.</summary>
+    /// <summary>Expects one row, from the query with the given legend, that has a first step and matches the pattern.</summary>
     private static IEnumerable<PromQlCheck> ExpectDiagnosis(string legend, string pattern) =>
         Dashboard.Queries.Where(query => query.Panel == "Diagnosis").Select(query => new PromQlCheck(
             query.Panel,

@@ -82,6 +82,7 @@ internal sealed record SimulatedExporter(string Instance)
             Gauge("cluster_success", put, IsWritable),
             Gauge("cluster_members_healthy", labels, States.Count(state => state == "healthy")),
             Gauge("cluster_members_answering", labels, Responding),
+            Gauge("cluster_members", $"{labels},role=\"voter\"", 3),
             Gauge("cluster_member_mismatch", $"{labels},kind=\"not_probed\"", 3 - Probed.Count()),
             Gauge("exporter_client_certificate_not_after_timestamp_seconds", labels, 9000),
             Counter("cluster_attempts_total", put, 60),
@@ -129,6 +130,7 @@ internal sealed record SimulatedExporter(string Instance)
     private List<(string, string)> GetEndpointSeries(string labels, int member)
     {
         var healthy = States[member] == "healthy";
+        var name = KnowsNames ? $"m{member}" : GetEndpoint(member) + (LocalEndpoint is null ? "" : $" on node{member}");
         var code = EndpointMetrics.GetCode(EnumLabels.All<EndpointState>().Single(state => state.Label() == States[member]));
         var put = $"{labels},operation=\"put\"";
         var identity = $"{labels},member_id=\"{member}\",member_name=\"m{member}\"";
@@ -136,7 +138,7 @@ internal sealed record SimulatedExporter(string Instance)
         [
             Gauge("endpoint_configured", labels, 1),
             Gauge("endpoint_member_info", identity, 1),
-            Gauge("endpoint_state_code", $"{labels},display_name=\"{(KnowsNames ? $"m{member}" : GetEndpoint(member))}\"", code),
+            Gauge("endpoint_state_code", $"{labels},display_name=\"{name}\"", code),
             Gauge("in_flight_seconds", put, healthy ? 0 : 2),
             Gauge("last_success_timestamp_seconds", put, healthy ? 599 : 1),
             Gauge("tls_peer_certificate_not_after_timestamp_seconds", labels, 9000),

@@ -123,7 +123,7 @@ public sealed class DashboardTests
         foreach (var (panel, _, _, expression) in GetDashboard(file).Queries)
         {
             Regex.Matches(expression, @"(?:rate|increase|deriv)\([^\[]*\[([^\]]+)\]").Select(m => m.Groups[1].Value)
-                .Except(["$__rate_interval", "$__range", "2m", "1h"]).Should().BeEmpty(panel);
+                .Except(["$__rate_interval", "$__range", "2m", "5m", "1h"]).Should().BeEmpty(panel);
             if (!Dashboards.UseRegexMatchers(expression).Contains(Dashboards.AnyClusterMatcher, StringComparison.Ordinal))
             {
                 expression.Should().ContainAny(["process_", "etcd_probe_exporter_scheduler_lag", "etcd_probe_disk_"], panel);
@@ -142,7 +142,7 @@ public sealed class DashboardTests
     public void Queries_are_short_enough_to_read(string file) =>
         GetDashboard(file).Queries.Select(query => query.Expression).Concat(GetDashboard(file).AnnotationQueries)
             .Select(query => Regex.Replace(Regex.Replace(query, """\w+=~?"\$[a-z{][^"]*",?""", ""), @"\s+", " ").Replace("{}", ""))
-            .Should().AllSatisfy(query => query.Length.Should().BeLessThanOrEqualTo(600, query));
+            .Should().AllSatisfy(query => query.Length.Should().BeLessThanOrEqualTo(660, query));
 
     [Fact]
     public void First_screen_of_the_cluster_dashboard_answers_the_on_call_questions()

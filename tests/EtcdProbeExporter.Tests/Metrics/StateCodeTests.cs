@@ -15,7 +15,7 @@ public sealed class StateCodeTests
 {
     [Fact]
     public void Every_state_has_its_own_code() => EnumLabels.All<EndpointState>().Select(EndpointMetrics.GetCode).Should()
-        .BeEquivalentTo(Enumerable.Range(1, EnumLabels.All<EndpointState>().Count()));
+        .BeEquivalentTo(Enumerable.Range(1, EnumLabels.All<EndpointState>().Count));
 
     [Fact]
     public async Task Member_keeps_its_name_while_it_is_down() =>
@@ -38,6 +38,15 @@ public sealed class StateCodeTests
 
         (await GetNamesAsync(Endpoint(1) with { Members = list }, Endpoint(2) with { Members = list })).Should()
             .Equal("m1:2379", "m2:2379");
+    }
+
+    [Fact]
+    public async Task Local_endpoint_without_a_member_name_is_named_after_the_host()
+    {
+        var address = EndpointAddress.Parse("127.0.0.1:2379", false).Address!;
+
+        (await GetNamesAsync(TestClusters.CreateEndpoint(1, null) with { Address = address })).Should()
+            .Equal($"127.0.0.1:2379 on {Environment.MachineName}");
     }
 
     private static EndpointSnapshot Endpoint(int number) => TestClusters.CreateEndpoint(number, TestMembers.Status((ulong)number, 1));
