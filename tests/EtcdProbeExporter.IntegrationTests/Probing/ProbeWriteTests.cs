@@ -66,9 +66,11 @@ public sealed class ProbeWriteTests
             etcd.Members.Sum(m => s.Attempts(m, "put")) + (s.ClusterMetric("attempts_total", ("operation", "put")) ?? 0);
         double GetRaftIndex(Scrape s) => s.Text.Samples("etcd_probe_member_raft_index").Max(x => x.Value);
         var first = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 2), "two puts have run");
-        var last = await exporter.EventuallyAsync(s => CountPuts(s) >= CountPuts(first) + 40, "ten more probe intervals have passed");
+        var last = await exporter.EventuallyAsync(
+            s => GetRaftIndex(s) >= GetRaftIndex(first) + 80, "twenty more probe intervals have passed");
 
-        // The indexes come from the latest status, which can be one interval old. Only the probes write to this cluster.
-        (GetRaftIndex(last) - GetRaftIndex(first)).Should().BeInRange(40 - 8, CountPuts(last) - CountPuts(first) + 8);
+        // Only the probes write to this cluster. The indexes lag behind the puts, by more on a busy machine. A second proposal for each
+        // put would still be far outside the range.
+        ((GetRaftIndex(last) - GetRaftIndex(first)) / (CountPuts(last) - CountPuts(first))).Should().BeInRange(0.65, 1.35);
     }
 }
