@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Faults;
 
 namespace EtcdProbeExporter.Recorder;
 

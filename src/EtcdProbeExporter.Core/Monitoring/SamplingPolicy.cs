@@ -32,6 +32,7 @@ internal static class SamplingPolicy
     /// <summary>Returns whether the member's own metrics show a slow disk or peer.</summary>
     public static bool HasHighLatency(MemberMetricsSummary? metrics) => metrics is not null
         && (metrics.WalFsync?.P99 >= LatencyLimits.FrequentSamplingDisk || metrics.BackendCommit?.P99 >= LatencyLimits.FrequentSamplingDisk
+            || metrics.HasLongFsync
             || metrics.PeerRoundTrips.Any(static peer => !peer.IsSinceStart && peer.Latency.P99 >= LatencyLimits.FrequentSamplingPeer));
 
     /// <summary>Returns whether the endpoint is a single member that may serve its metrics.</summary>

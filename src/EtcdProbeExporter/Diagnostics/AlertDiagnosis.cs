@@ -30,7 +30,8 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
 
     private static IEnumerable<string> Describe(Finding problem, Diagnosis diagnosis)
     {
-        yield return $"{problem.Headline ?? $"{GetSubject(problem)} {problem.Cause!.PresentTense}"}.";
+        var subject = DisplayFormat.FormatSubject(GetSubject(problem), diagnosis.State.Name);
+        yield return $"{problem.Headline ?? $"{subject} {problem.Cause!.PresentTense}"}.";
         if (problem.IsSlowness || problem.Endpoint is null)
         {
             yield break; // The symptoms of a degradation change with every probe.

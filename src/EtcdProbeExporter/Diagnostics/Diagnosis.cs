@@ -13,10 +13,8 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
     public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
 
-    /// <summary>
-    /// Whether no finding requires action and none would fire an alert if it lasted. Only then may a view say that there are no problems.
-    /// </summary>
-    public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, AlertsIfLasting: false });
+    /// <summary>Whether no finding requires action or is a notice. Only then may a view say that there are no problems.</summary>
+    public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, IsNotice: false });
 
     /// <summary>Whether the cluster probe fails only because of the exporter's own user or configuration.</summary>
     public bool IsExporterMisconfigured => Findings.Any(f => f.Cause?.IsMisconfiguration == true);
@@ -38,7 +36,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     public Finding? Problem { get; init; }
 
     /// <summary>What changed when the problem began, or null if nothing is slow or failing.</summary>
-    public ChangeSummary? Changes => Memory.Changes?.Changes;
+    public ChangeSummary? Changes => Memory.Changes is { IsPaused: false } tracker ? tracker.Changes : null;
 
     public Thresholds Thresholds => Memory.Thresholds;
 
@@ -50,7 +48,9 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     public static Diagnosis Diagnose(ClusterState state, DiagnosisMemory? memory = null, params IReadOnlyList<Finding> exporterFindings)
     {
         memory ??= DiagnosisMemory.None;
+        var slowRequests = SlowRequestFinding.Evaluate(state);
         var found = ClusterFindings.Evaluate(state, memory.Thresholds)
+            .Concat(slowRequests is null ? [] : [slowRequests])
             .Concat(MemberMetricsFindings.Evaluate(state, memory.Thresholds))
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(new CauseContext(e, state, memory, exporterFindings))))
             .Concat(exporterFindings)
@@ -58,15 +58,16 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var (ages, observed) = memory.Ages.Update(state, found);
         var gate = DisruptionGate.Evaluate(memory, state, observed);
         var (degradation, explained) = memory.Degradation.Update(state, observed, memory);
+        var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;
         var findings = MisconfigurationFinding.Apply(state, explained)
-            .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate) })
+            .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate, largestChange) })
             .OrderBy(f => f.Level).ThenByDescending(f => f.IsAboutData)
             .ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.
             .ToList();
         var ranked = Ranking.Rank(findings, state);
         var (urgent, fault) = (ranked.FirstOrDefault(), ranked.Find(f => f.IsFault));
         var problem = fault ?? ranked.Find(f => f.IsSlowness);
-        var changes = ChangeTracker.Update(memory.Changes, problem, state);
+        var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state);
 
         // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
         // cannot see the other findings.

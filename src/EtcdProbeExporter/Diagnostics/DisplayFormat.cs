@@ -72,6 +72,10 @@ internal static class DisplayFormat
         _ => value < 10 ? $"{value:0.#}" : $"{value:0}",
     } + (signal is { Kind: SignalKind.Rate, Unit: not SignalUnit.Cores } ? "/s" : "");
 
+    /// <summary>Formats a member at the start of a sentence. The name default, or that of the cluster, needs a noun.</summary>
+    public static string FormatSubject(string member, string cluster) =>
+        member == "default" || member == cluster ? $"Member {member}" : member;
+
     /// <summary>Joins names into an English list: <c>m1, m2 and m3</c>.</summary>
     public static string JoinNames(IReadOnlyList<string> names) =>
         names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -34,6 +35,12 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// </summary>
     public string? StepTemplate { get; init; }
 
+    /// <summary>The resources that may still be the cause of slow requests, as a step names them. Null without the figures.</summary>
+    public IReadOnlyList<string>? NotRuledOut { get; init; }
+
+    /// <summary>The kind of client work that the evidence quotes as having grown, or null.</summary>
+    public Signal? GrownWork { get; init; }
+
     /// <summary>The recommended first step, or null if there is none.</summary>
     public FirstStep? Step { get; init; }
 
@@ -51,6 +58,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// although no action is required yet.
     /// </summary>
     public bool AlertsIfLasting { get; init; }
+
+    /// <summary>Whether this note keeps the views from saying that there are no problems, although no action is required.</summary>
+    public bool IsNotice { get => field || AlertsIfLasting; init; }
 
     /// <summary>For how long the cause has been found on this endpoint without interruption.</summary>
     public TimeSpan Age { get; init; }

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
@@ -36,7 +37,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     /// <param name="state">The cluster state that produced the finding.</param>
     /// <param name="gate">The gate's decision for this evaluation. If null, every disruptive step is denied.</param>
-    public static FirstStep? FromFinding(Finding finding, ClusterState state, GateDecision? gate = null)
+    /// <param name="largestChange">The signal that rose most when the problem began, or null.</param>
+    public static FirstStep? FromFinding(Finding finding, ClusterState state, GateDecision? gate = null, Signal? largestChange = null)
     {
         if (finding.Cause is not { } cause)
         {
@@ -47,7 +49,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var (member, node) = endpoint is null ? ("", "")
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
-        var template = denial is { } reason ? DescribeDeniedStep(cause, reason) : finding.StepTemplate ?? cause.StepTemplate;
+        var template = denial is { } reason ? DescribeDeniedStep(cause, reason)
+            : finding.StepTemplate ?? UndeterminedStep.Find(finding, state, largestChange) ?? cause.StepTemplate;
         var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
         {
@@ -114,7 +117,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     {
         RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --rev.",
         RemediationAction.Restart => "Check the process state and the log output of member {member} on node {node}.",
-        _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors.",
+        _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member}.",
     };
 
     private static string DescribeDenial(GateDenial denial) => denial switch

@@ -27,10 +27,11 @@ internal static class IncidentHeadline
     {
         var isOngoing = HasOngoingFault(incident);
         var cause = incident.Cause;
+        var subject = cause.Endpoint is null ? "The cluster" : DisplayFormat.FormatSubject(GetSubject(cause), incident.Cluster);
         string[] sentences =
         [
             isOngoing && cause.Definition.IsDegradation ? cause.Text // It names the member and quotes the figures.
-                : $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
+                : $"{subject} {GetPredicate(cause, isOngoing)}",
             .. DescribeOtherFaults(incident, isOngoing),
             .. DescribeImpact(incident, isOngoing, lasting),
             .. isOngoing ? DescribeRecoveries(incident) : [],
@@ -107,17 +108,21 @@ internal static class IncidentHeadline
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
         var isExporterSide = cause.IsExporterSide || cause.IsPartial;
         var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
-        var failing = incident.Faults.Where(f => f.Until is null && FailsWrites(f)).Select(f => f.Endpoint).ToHashSet();
+        var failing = incident.Faults.Where(f => f.Until is null && FailsWrites(f.State)).Select(f => f.Endpoint).ToHashSet();
         var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
             .ThenByDescending(e => e.NotWritableSeconds)
             .FirstOrDefault();
         var isWorstFailing = isOngoing && failing.Contains(worst?.Endpoint);
+
+        // An ongoing headline omits a failure of another member that is over. The report still has it.
+        var isElsewhere = incident.Cause.Endpoint is { } blamed && worst?.Endpoint != blamed;
+        worst = isOngoing && !isWorstFailing && seconds == 0 && isElsewhere ? null : worst;
         var writes = isExporterSide ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
             var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints{lasting(seconds)}";
             return writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds
-                ? [failed] : [failed, DescribeEndpointOutage(worst, isWorstFailing, lasting)];
+                ? [failed] : [failed, DescribeEndpointOutage(incident, worst, isWorstFailing, lasting)];
         }
 
         if (writesStopped)
@@ -128,7 +133,7 @@ internal static class IncidentHeadline
         if (incident.Faults.Any(f => f.Definition.StopsWrites)) // No probe was sent during the outage.
         {
             return worst is null ? ["Writes may have failed briefly"]
-                : [DescribeEndpointOutage(worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
+                : [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
         }
 
         if (worst is null && cause.IsPartial && cost.WritesFailed > 0)
@@ -139,21 +144,29 @@ internal static class IncidentHeadline
         // Several members may be a quorum, and the cluster probe takes up to one timeout to show that writes have stopped.
         if (isOngoing && failing.Count > 1 && worst is not null)
         {
-            return [DescribeEndpointOutage(worst, isWorstFailing, lasting)];
+            return [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting)];
         }
 
-        return worst is null ? [isOngoing ? "Writes still succeed" : "Writes continued to succeed"]
-            : [DescribeEndpointOutage(worst, isWorstFailing, lasting), isOngoing
+        // A slow cluster may be in the middle of a stall, so only what the probes have seen so far is certain.
+        var noFailure = !isOngoing ? "Writes continued to succeed"
+            : cost.Endpoints.Count > 0 ? "The cluster is still writable"
+            : !cause.IsDegradation && cause.Symptom is not (SymptomKind.Slowness or SymptomKind.Failure) ? "Writes still succeed"
+            : cost.WritesFailed == 0 ? "No probe write has failed" : "Some probe writes have failed";
+        return worst is null ? [noFailure]
+            : [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting), isOngoing
                 ? "The cluster is still writable" : "The cluster remained writable"];
     }
 
-    private static bool FailsWrites(Fault fault) =>
-        EnumLabels.Find<EndpointState>(fault.State) is { } state && EndpointStateTraits.Get(state).FailsWrites;
+    private static bool FailsWrites(string? stateLabel) =>
+        EnumLabels.Find<EndpointState>(stateLabel) is { } state && EndpointStateTraits.Get(state).FailsWrites;
 
-    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing, Func<double, string> lasting)
+    private static string DescribeEndpointOutage(Incident incident, EndpointCost endpoint, bool isOngoing, Func<double, string> lasting)
     {
         var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
-        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")}{lasting(endpoint.NotWritableSeconds)}";
+        var onsets = incident.Timeline.Count(e =>
+            e.Kind == EventKind.State && e.Endpoint == endpoint.Endpoint && FailsWrites(e.After) && !FailsWrites(e.Before));
+        var failed = (isOngoing ? "have failed" : "failed") + (onsets > 1 ? " intermittently" : "");
+        return $"Writes through {name} {failed}{lasting(endpoint.NotWritableSeconds)}";
     }
 
     private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));

@@ -49,6 +49,7 @@ internal static class CurrentMetricsTable
             .. diagnosis.IsAllClear ? [] : MemberMetricsRows.CpuWait(metrics),
             MemberMetricsRows.Memory(metrics.Select(m => m?.ResidentMemoryBytes)),
             MemberMetricsRows.WriteRate(metrics.Select(m => m?.WritesPerSecond)),
+            MemberMetricsRows.Create("Slow requests", metrics.Select(m => m?.SlowRequestsPerMinute), perMinute => $"{perMinute:0}/min"),
             MemberMetricsRows.Elections(metrics.Select(m => m?.LeaderChanges)),
             .. limits.Where(row => row.IsHighlighted),
         ];

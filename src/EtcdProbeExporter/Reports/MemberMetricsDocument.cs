@@ -60,6 +60,9 @@ internal sealed class MemberMetricsDocument
     [Description("Raft proposals committed per second.")]
     public double? WritesPerSecond => KeepFinite(_metrics.WritesPerSecond);
 
+    [Description("Requests per minute that took longer than etcd's warning limit, which is 100 ms by default.")]
+    public double? SlowRequestsPerMinute => KeepFinite(_metrics.SlowRequestsPerMinute);
+
     [Description("Number of leader changes that the member saw in the window.")]
     public long? LeaderChanges => _metrics.LeaderChanges;
 

@@ -106,7 +106,7 @@ internal static class StatusTextFormatter
         }
         else if (diagnosis.IsHealthy)
         {
-            text.Append(TextWrapper.Wrap(StatusWording.NoticeSentence, 0, "", width));
+            text.Append(TextWrapper.Wrap(StatusWording.GetNoticeSentence(diagnosis), 0, "", width));
         }
 
         foreach (var (finding, description, step, consequences) in diagnosis.FormatFindings())

@@ -8,17 +8,20 @@ namespace EtcdProbeExporter.Reports;
 /// <summary>The words that the status page and <c>check</c> use between "healthy" and "warning".</summary>
 internal static class StatusWording
 {
-    /// <summary>The label of a note that would fire an alert if it lasted, and of a cluster that has nothing worse.</summary>
+    /// <summary>The label of a notice, and of a cluster that has nothing worse.</summary>
     public const string Notice = "notice";
-
-    public const string NoticeSentence = "No action is required yet, but an alert will fire if this lasts.";
 
     /// <summary>The label of an endpoint whose state is healthy although a finding reports it as slow or near a limit.</summary>
     public const string Degraded = "degraded";
 
-    /// <summary>Returns the first note that would fire an alert if it lasted, or null if there is none or something worse.</summary>
+    /// <summary>Returns the first notice, or null if there is none or something worse.</summary>
     public static Finding? FindNotice(Diagnosis diagnosis) =>
-        diagnosis.IsHealthy ? diagnosis.Findings.FirstOrDefault(f => f.AlertsIfLasting) : null;
+        diagnosis.IsHealthy ? diagnosis.Findings.FirstOrDefault(f => f.IsNotice) : null;
+
+    /// <summary>Returns what takes the place of the first step if a cluster has only notices.</summary>
+    public static string GetNoticeSentence(Diagnosis diagnosis) => FindNotice(diagnosis) is { AlertsIfLasting: false }
+        ? "No alert fires for this, but clients may notice the delays. Start with what changed."
+        : "No action is required yet, but an alert will fire if this lasts.";
 
     /// <summary>
     /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. Null if there is no problem.
@@ -35,7 +38,7 @@ internal static class StatusWording
             ? $"The cluster {cause.PresentTense}. {headline}"
             : headline;
 
-    public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, AlertsIfLasting: true };
+    public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, IsNotice: true };
 
     public static string GetLabel(Finding finding) => IsNotice(finding) ? Notice : finding.Level.Label();
 }

@@ -193,8 +193,8 @@ internal sealed record RunbookContext
             return null;
         }
 
-        var abnormal = diagnosis.Findings.FirstOrDefault(f => affected is null ? f.AlertsIfLasting
-            : f.DegradedEndpoints.Contains(affected.Label) || (f.AlertsIfLasting && (f.Endpoint ?? affected.Label) == affected.Label));
+        var abnormal = diagnosis.Findings.FirstOrDefault(f => affected is null ? f.IsNotice
+            : f.DegradedEndpoints.Contains(affected.Label) || (f.IsNotice && (f.Endpoint ?? affected.Label) == affected.Label));
         return abnormal is not null ? $"The exporter currently reports: {abnormal.Text}."
             : $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {diagnosis.State.Name}"}. "
                 + "Confirm that the alert is still firing before you act.";

@@ -75,7 +75,7 @@ internal static class ClusterSection
         }
         else if (diagnosis.IsHealthy)
         {
-            html.Add($"<p>{StatusWording.NoticeSentence}</p>\n");
+            html.Add($"<p>{StatusWording.GetNoticeSentence(diagnosis)}</p>\n");
         }
 
         html.AddLiteral("</div>\n");

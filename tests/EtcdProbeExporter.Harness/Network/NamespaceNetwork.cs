@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.Harness.Network;
@@ -71,6 +73,26 @@ internal sealed class NamespaceNetwork : IAsyncDisposable
         RunAsync("tc", $"-n {Bridge} qdisc add dev {memberNamespace} root tbf rate {rate} burst 16kb latency 2s");
 
     public Task RemoveBandwidthLimitAsync(string memberNamespace) => RunAsync("tc", $"-n {Bridge} qdisc del dev {memberNamespace} root");
+
+    /// <summary>
+    /// Fills a member's links to its peers and its clients with other traffic. Its own packets then queue for about 100 ms, because each
+    /// sender keeps a socket buffer of data in the queue.
+    /// </summary>
+    public async Task FillLinksAsync(string memberNamespace, TimeSpan duration)
+    {
+        // The traffic goes to a socket of this process on the client link, and to an unused address of this network on the peer link.
+        using var sink = new UdpClient(new IPEndPoint(IPAddress.Parse(GetAddress(0)), 0));
+        var (port, unused) = (((IPEndPoint)sink.Client.LocalEndPoint!).Port, GetAddress(AddressCount - 1));
+        string[] links = ["peer0", "client0"];
+        await RunAsync("ip", $"-n {memberNamespace} neigh replace {unused} lladdr 02:00:00:00:00:01 dev peer0");
+        await RunAsync("tc", links.Select(link => $"-n {memberNamespace} qdisc add dev {link} root tbf rate 12mbit burst 16kb latency 2s"));
+        var senders = new[] { unused, unused, GetAddress(0), GetAddress(0) }.Select(host => RunningProcess.Start(
+            Tools.Find("ip")!,
+            ["netns", "exec", memberNamespace, "bash", "-c", $"exec dd if=/dev/zero bs=1400 >/dev/udp/{host}/{port}"])).ToList();
+        await Task.Delay(duration);
+        await Task.WhenAll(senders.Select(sender => sender.DisposeAsync().AsTask()));
+        await RunAsync("tc", links.Select(link => $"-n {memberNamespace} qdisc del dev {link} root"));
+    }
 
     /// <summary>Deletes the namespaces, which also deletes their links.</summary>
     public async ValueTask DisposeAsync() => await RunAsync("ip", _namespaces.Select(name => $"netns del {name}"));

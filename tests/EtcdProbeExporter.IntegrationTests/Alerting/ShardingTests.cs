@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;

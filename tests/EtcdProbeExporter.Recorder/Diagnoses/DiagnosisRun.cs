@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text.Json.Nodes;
 using EtcdProbeExporter.FaultInjection.Clusters;
 using EtcdProbeExporter.FaultInjection.Faults;
 using EtcdProbeExporter.FaultInjection.Trials;
@@ -27,6 +25,8 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
     public KubernetesLoad Load { get; private set; } = null!;
 
     public IReadOnlyList<EtcdMember> Members => Context.Cluster.Members;
+
+    public bool IsOver => SinceOnset.TotalSeconds >= scenario.Seconds;
 
     private TimeSpan SinceOnset => _clock.Elapsed - TimeSpan.FromSeconds(scenario.LeadSeconds);
 
@@ -65,27 +65,10 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
         _repair = await scenario.Fault.InjectAsync(Context);
     }
 
-    public async Task MoveLeaderAsync(EtcdMember member)
-    {
-        var id = await GetStatusAsync(member, status => status["header"]!["member_id"]!);
-        var leaderId = await GetStatusAsync(member, status => status["leader"]!);
-        foreach (var other in Members.Where(_ => leaderId != id))
-        {
-            if (await GetStatusAsync(other, status => status["header"]!["member_id"]!) == leaderId)
-            {
-                await Context.Cluster.WaitForEtcdctlAsync(["move-leader", id.ToString("x", CultureInfo.InvariantCulture)], other);
-            }
-        }
-    }
-
-    private async Task<ulong> GetStatusAsync(EtcdMember member, Func<JsonNode, JsonNode> select) =>
-        (ulong)select(
-            JsonNode.Parse(await Context.Cluster.WaitForEtcdctlAsync(["endpoint", "status", "-w", "json"], member))![0]!["Status"]!);
-
     private TrialPlan CreatePlan()
     {
         var fault = scenario.Fault with { PrepareAsync = PrepareAsync };
-        var releases = Enumerable.Repeat(EtcdRelease.UnderTest.Name, 3).ToList();
+        var releases = Enumerable.Repeat(scenario.Release ?? EtcdRelease.UnderTest.Name, scenario.Members).ToList();
         var cluster = new ClusterPlan(releases, SecurityMode.Plain, fault.UsesNamespaces, fault.EtcdArguments)
         {
             UsesPeerRelays = fault.UsesPeerRelays,
@@ -101,7 +84,7 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
     private async Task PrepareAsync(FaultContext context)
     {
         Context = context;
-        await MoveLeaderAsync(Members[0]);
+        await context.Cluster.MoveLeaderAsync(Members[0]);
         Load = context.RegisterForDisposal(new KubernetesLoad(Members));
         await Load.CreateObjectsAsync();
         await (scenario.Fault.PrepareAsync?.Invoke(context) ?? Task.CompletedTask);
@@ -122,7 +105,7 @@ internal sealed class DiagnosisRun(DiagnosisScenario scenario)
     private async Task PollStatusAsync()
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1));
-        while (await timer.WaitForNextTickAsync() && SinceOnset.TotalSeconds < scenario.Seconds)
+        while (await timer.WaitForNextTickAsync() && !IsOver)
         {
             var status = await Context.Exporter.GetStringAsync("/api/v1/status");
             lock (_transcript)

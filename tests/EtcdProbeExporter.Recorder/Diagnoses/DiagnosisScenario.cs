@@ -2,7 +2,7 @@ using EtcdProbeExporter.FaultInjection.Faults;
 
 namespace EtcdProbeExporter.Recorder.Diagnoses;
 
-/// <summary>A scenario of the diagnosis scorecard. It starts with three members, of which m0 is the leader.</summary>
+/// <summary>A scenario of the diagnosis scorecard. At its start, m0 is the leader.</summary>
 /// <param name="Name">The name of the recording.</param>
 /// <param name="Seconds">How long to record after the onset.</param>
 /// <param name="InjectAsync">Injects the fault or performs the operation.</param>
@@ -10,6 +10,11 @@ internal sealed record DiagnosisScenario(string Name, int Seconds, Func<Diagnosi
 {
     /// <summary>How long to record before the onset.</summary>
     public int LeadSeconds { get; init; } = 45;
+
+    public int Members { get; init; } = 3;
+
+    /// <summary>The etcd release, or null for the release under test.</summary>
+    public string? Release { get; init; }
 
     /// <summary>
     /// The requirements for the cluster and the exporter, and the fault that <see cref="DiagnosisRun.InjectAsync"/> injects.

@@ -14,6 +14,7 @@ namespace EtcdProbeExporter.Recorder.Diagnoses;
 internal sealed class KubernetesLoad : IAsyncDisposable
 {
     private const int ObjectCount = 200;
+    private const int MaxOperationsPerTransaction = 128;
     private const string PodPrefix = "/registry/pods/";
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
@@ -46,9 +47,43 @@ internal sealed class KubernetesLoad : IAsyncDisposable
         await Task.WhenAll(Enumerable.Range(0, ObjectCount).Select(i => kv.TxnAsync(CreateUpdate(i)).ResponseAsync));
     }
 
-    /// <summary>Adds lists of all objects, which are about 400 kB each.</summary>
-    public void AddLists(EtcdMember member, double perSecond) =>
-        Repeat(perSecond, options => new KV.KVClient(_channels[member]).RangeAsync(CreateRange("/registry/"), options).ResponseAsync);
+    /// <summary>Adds lists of everything under a prefix. By default, those are the objects, which are about 400 kB together.</summary>
+    public void AddLists(EtcdMember member, double perSecond, string prefix = "/registry/") =>
+        Repeat(perSecond, options => new KV.KVClient(_channels[member]).RangeAsync(CreateRange(prefix), options).ResponseAsync);
+
+    /// <summary>Writes many small keys, optionally with one lease.</summary>
+    public async Task PutKeysAsync(string prefix, int count, int? leaseSeconds = null)
+    {
+        var channel = _channels.Values.First();
+        var lease = leaseSeconds is { } ttl ? (await new Lease.LeaseClient(channel).LeaseGrantAsync(new() { TTL = ttl })).ID : 0;
+        var puts = Enumerable.Range(0, count).Select(i => new RequestOp
+        {
+            RequestPut = new() { Key = GetKey(i, prefix), Value = ByteString.CopyFrom(new byte[200]), Lease = lease },
+        });
+        foreach (var batch in puts.Chunk(MaxOperationsPerTransaction))
+        {
+            await new KV.KVClient(channel).TxnAsync(new TxnRequest { Success = { batch } });
+        }
+    }
+
+    /// <summary>Watches a key that never changes from the first revision, for almost a second.</summary>
+    public async Task WatchFromStartAsync(EtcdMember member)
+    {
+        using var call = new Watch.WatchClient(_channels[member]).Watch();
+        await call.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = GetKey(0, "/routes/"), StartRevision = 1 } });
+        await Task.Delay(TimeSpan.FromSeconds(0.9));
+    }
+
+    /// <summary>Opens watches that stay open until the load stops.</summary>
+    public async Task LeakWatchesAsync(EtcdMember member, int count)
+    {
+        var call = new Watch.WatchClient(_channels[member]).Watch(cancellationToken: _stop.Token);
+        _loops.Add(IgnoreFailureAsync(call.ResponseStream.ReadAllAsync().CountAsync().AsTask()));
+        for (var i = 0; i < count; i++)
+        {
+            await call.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = GetKey(i, "/leaked/") } });
+        }
+    }
 
     /// <summary>Adds updates of large objects.</summary>
     public void AddUpdates(EtcdMember member, double perSecond, int bytes) => Repeat(perSecond, options =>

@@ -49,7 +49,7 @@ internal static class ModerateScenarios
                 await BulkKeys.PutLargeAsync(run.Members[0], count: 100);
                 eviction = run.Context.RegisterForDisposal(new PageCacheEviction(run.Members[0]));
                 await eviction.MoveDatabaseAsync();
-                await run.MoveLeaderAsync(run.Members[0]);
+                await run.Context.Cluster.MoveLeaderAsync(run.Members[0]);
             },
         };
     }

@@ -44,7 +44,13 @@ internal sealed partial record RecordedMetrics(IReadOnlyList<MetricsFetch> Fetch
         }
 
         return parser.Build(fetch.RequestedAt) is { } sample
-            ? sample with { RespondedAt = fetch.RequestedAt + fetch.Duration, ResponseTime = fetch.ResponseTime, Uptime = fetch.Uptime }
+            ? sample with
+            {
+                RespondedAt = fetch.RequestedAt + fetch.Duration,
+                ResponseTime = fetch.ResponseTime,
+                HandshakeTime = fetch.Duration - fetch.ResponseTime, // The recordings do not use TLS.
+                Uptime = fetch.Uptime,
+            }
             : null;
     }
 

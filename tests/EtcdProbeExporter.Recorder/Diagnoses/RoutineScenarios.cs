@@ -27,7 +27,7 @@ internal static class RoutineScenarios
             Fault = WithPeerRelays,
             PrepareAsync = run => SetPeerDelay(run, oneWayMs: 35),
         },
-        new("distant-member-becomes-leader", 150, run => run.MoveLeaderAsync(run.Members[2]))
+        new("distant-member-becomes-leader", 150, run => run.Context.Cluster.MoveLeaderAsync(run.Members[2]))
         {
             LeadSeconds = 100,
             Fault = WithPeerRelays,

@@ -13,8 +13,13 @@ internal static class HttpClientFactory
     /// <param name="tls">The TLS options, or null if the address does not use https.</param>
     /// <param name="unixSocket">The socket to connect to instead of the request's host, or null to use TCP.</param>
     /// <param name="onConnected">Called when a connection has been established, after the TLS handshake if there is one.</param>
+    /// <param name="onHandshake">Called with the duration of the TCP handshake.</param>
     public static HttpClient Create(
-        SslClientAuthenticationOptions? tls, TimeSpan timeout, UnixSocketAddress? unixSocket = null, Action? onConnected = null)
+        SslClientAuthenticationOptions? tls,
+        TimeSpan timeout,
+        UnixSocketAddress? unixSocket = null,
+        Action? onConnected = null,
+        Action<TimeSpan>? onHandshake = null)
     {
         var handler = new SocketsHttpHandler
         {
@@ -25,7 +30,7 @@ internal static class HttpClientFactory
             MaxResponseDrainSize = 0, // Do not wait for an unwanted response body.
             SslOptions = tls ?? new(),
             ConnectCallback = async (context, cancellationToken) => unixSocket is null
-                ? await ConnectAsync(context, cancellationToken)
+                ? await ConnectAsync(context, onHandshake, cancellationToken)
                 : new NetworkStream(await Dialer.ConnectUnixSocketAsync(unixSocket, cancellationToken), ownsSocket: true),
             PlaintextStreamFilter = (context, _) =>
             {
@@ -37,7 +42,8 @@ internal static class HttpClientFactory
     }
 
     /// <summary>Connects like the default handler, except that the DNS lookup does not block a thread pool thread.</summary>
-    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
+    private static async ValueTask<Stream> ConnectAsync(
+        SocketsHttpConnectionContext context, Action<TimeSpan>? onHandshake, CancellationToken cancellationToken)
     {
         var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
         var addresses = IPAddress.TryParse(host, out var literal)
@@ -46,7 +52,9 @@ internal static class HttpClientFactory
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
+            var startedAt = TimeProvider.System.Now();
             await socket.ConnectAsync(addresses, port, cancellationToken);
+            onHandshake?.Invoke(TimeProvider.System.Now() - startedAt);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

@@ -58,6 +58,9 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     /// <summary>The latency without the slow observations: the mean, but at most the upper bound of the first quartile's bucket.</summary>
     public TimeSpan? Usual => Mean?.AtMost(ToTimeSpan(GetUpperBound(FindBucket(0.25))));
 
+    /// <summary>A lower bound of the slowest observation.</summary>
+    public TimeSpan LongestAtLeast => FindBucket(1) is > 0 and var index ? ToTimeSpan(GetUpperBound(index - 1)) : TimeSpan.Zero;
+
     /// <summary>Returns the number of observations in the buckets that lie entirely above the latency.</summary>
     public long CountAbove(TimeSpan latency) => Buckets.Where((_, i) => i > 0 && GetUpperBound(i - 1) >= latency.TotalSeconds).Sum();
 

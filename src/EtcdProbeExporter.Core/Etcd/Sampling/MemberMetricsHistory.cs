@@ -64,7 +64,14 @@ internal sealed record MemberMetricsHistory
 
         ImmutableArray<MemberMetricsSample> samples = [.. earlier.AsSpan()[Math.Max(expired, earlier.Length + 1 - MaxSamples)..], sample];
         var signals = (Summary?.Signals ?? SignalHistory.Empty).Add(sample.ToReading());
-        var summary = MemberMetricsSummarizer.Summarize(samples) with { Signals = signals };
+        var summary = MemberMetricsSummarizer.Summarize(samples);
+        summary = summary with
+        {
+            Signals = signals,
+            SlowRequestTrend = (Summary?.SlowRequestTrend ?? SlowRequestTrend.None).Update(earlier.LastOrDefault(), sample, summary),
+            HasRecurringLongFsyncs =
+                summary.HasLongFsync && (Summary?.HasRecurringLongFsyncs == true || signals.Recurs(Signals.LongFsyncs)),
+        };
         return new MemberMetricsHistory { Samples = samples, Summary = summary };
     }
 

@@ -34,6 +34,7 @@ internal sealed class MemberMetricsParser
     private double? _startTime;
     private double? _committed;
     private double? _slowReads;
+    private double? _slowRequests;
     private double? _quota;
     private double? _dbSize;
     private double? _leaderChanges;
@@ -53,15 +54,17 @@ internal sealed class MemberMetricsParser
 
     public void AddLine(ReadOnlySpan<byte> line)
     {
-        // Four of five lines are comments or gRPC counters by status code.
+        if (line.StartsWith("#"u8))
+        {
+            return;
+        }
+
+        ReadSignal(line);
+
+        // Most of the other lines are gRPC counters by status code.
         if (line.StartsWith("etcd_"u8) || line.StartsWith("process_"u8) || line.StartsWith("go_gc_"u8))
         {
             _ = ReadDisk(line) || ReadNetwork(line) || ReadServer(line) || ReadProcess(line);
-            ReadSignal(line);
-        }
-        else if (line.StartsWith("grpc_server_started_total{"u8))
-        {
-            ReadSignal(line);
         }
     }
 
@@ -74,6 +77,7 @@ internal sealed class MemberMetricsParser
             HasLeader = _hasLeader is { } hasLeader ? hasLeader > 0 : null,
             CommittedProposals = _committed ?? 0,
             SlowReads = _slowReads ?? 0,
+            SlowRequests = _slowRequests,
             LeaderChanges = _leaderChanges,
             LateHeartbeats = _lateHeartbeats,
             SnapshotSendFailures = _snapshotFailures,
@@ -142,6 +146,7 @@ internal sealed class MemberMetricsParser
         return Read(line, "etcd_server_has_leader "u8, ref _hasLeader)
             || Read(line, "etcd_server_proposals_committed_total "u8, ref _committed)
             || Read(line, "etcd_server_slow_read_indexes_total "u8, ref _slowReads)
+            || Read(line, "etcd_server_slow_apply_total "u8, ref _slowRequests)
             || Read(line, "etcd_server_quota_backend_bytes "u8, ref _quota)
             || Read(line, "etcd_server_leader_changes_seen_total "u8, ref _leaderChanges)
             || Read(line, "etcd_server_heartbeat_send_failures_total "u8, ref _lateHeartbeats)

@@ -61,6 +61,8 @@ internal sealed class MemberMetricsResponse : IDisposable
     /// <summary>Connecting takes up to three round trips, which would make a distant member look busy.</summary>
     private Instant ConnectedAt { get; init; }
 
+    private TimeSpan HandshakeTime { get; init; }
+
     /// <summary>Returns the sample that the parser read from the body, or null if the body did not contain etcd's metrics.</summary>
     public MemberMetricsSample? CreateSample(MemberMetricsParser parser) =>
         parser.Build(RequestedAt) is { } sample
@@ -68,6 +70,7 @@ internal sealed class MemberMetricsResponse : IDisposable
             {
                 RespondedAt = RespondedAt,
                 ResponseTime = RespondedAt - ConnectedAt,
+                HandshakeTime = HandshakeTime,
                 Uptime = RespondedAtUtc.ToUnixTimeSeconds() - sample.StartTimeSeconds is > 0 and var age ? TimeSpan.FromSeconds(age) : null,
             }
             : null;
@@ -82,7 +85,9 @@ internal sealed class MemberMetricsResponse : IDisposable
         tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
         var requestedAt = cluster.Time.Now();
         var (connectedAt, socket) = (requestedAt, MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint));
-        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan, socket, () => connectedAt = cluster.Time.Now());
+        var handshake = TimeSpan.Zero;
+        var http = HttpClientFactory.Create(
+            tls, Timeout.InfiniteTimeSpan, socket, () => connectedAt = cluster.Time.Now(), duration => handshake = duration);
         HttpResponseMessage? response = null;
         try
         {
@@ -97,6 +102,7 @@ internal sealed class MemberMetricsResponse : IDisposable
             {
                 RequestedAt = requestedAt,
                 ConnectedAt = connectedAt,
+                HandshakeTime = handshake,
                 RespondedAt = cluster.Time.Now(),
                 RespondedAtUtc = cluster.Time.GetUtcNow(),
             };

@@ -22,6 +22,9 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     /// <summary>The time from the established connection to the response headers.</summary>
     public TimeSpan ResponseTime { get; init; }
 
+    /// <summary>The duration of the TCP handshake. The member's kernel performs it, so it shows the network delay alone.</summary>
+    public TimeSpan HandshakeTime { get; init; }
+
     /// <summary>The ID in <c>etcd_server_id</c>, or null if the metric is absent.</summary>
     public ulong? MemberId { get; init; }
 
@@ -60,6 +63,9 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
     public IReadOnlyDictionary<ulong, double> ReceivedFromPeers { get; init; } = ReadOnlyDictionary<ulong, double>.Empty;
 
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
+
+    /// <summary>The requests that took longer than etcd's warning limit (<c>etcd_server_slow_apply_total</c>).</summary>
+    public double? SlowRequests { get; init; }
 
     public double? LeaderChanges { get; init; }
 

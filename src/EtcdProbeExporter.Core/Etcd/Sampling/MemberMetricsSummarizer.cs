@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd.Sampling;
 
@@ -12,6 +13,7 @@ internal static class MemberMetricsSummarizer
     public static MemberMetricsSummary Summarize(ImmutableArray<MemberMetricsSample> samples)
     {
         var (first, last) = (samples[0], samples[^1]);
+        var handshakes = samples.TakeLast(3).Select(sample => sample.HandshakeTime).Order().ToList();
         var summary = new MemberMetricsSummary
         {
             SampledAt = last.RequestedAt,
@@ -20,6 +22,7 @@ internal static class MemberMetricsSummarizer
             Window = last.RequestedAt - first.RequestedAt,
             ResponseTime = samples.TakeLast(3).Min(sample => sample.ResponseTime),
             LatestResponseTime = last.ResponseTime,
+            NetworkDelay = handshakes[handshakes.Count / 2].AtLeast(last.HandshakeTime),
             Keys = last.Keys,
             CompactRevision = last.CompactRevision,
             SnapshotReceivers =
@@ -43,7 +46,8 @@ internal static class MemberMetricsSummarizer
             BackendCommit = Subtract(last.BackendCommit, first.BackendCommit),
             RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
             RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
-            RecurringResponseTime = samples.Select(s => s.ResponseTime).OrderDescending().ElementAt(Math.Max(1, samples.Length / 5)),
+            RecurringResponseTime = samples.Select(s => (s.ResponseTime - s.HandshakeTime).AtLeast(TimeSpan.Zero))
+                .OrderDescending().ElementAt(Math.Max(1, samples.Length / 5)),
             FastestResponseTime = samples.Min(sample => sample.ResponseTime),
             TimeSinceFsync = GetTimeSinceIncrease(samples, static sample => sample.WalFsyncs),
             TimeSinceCommit = GetTimeSinceIncrease(samples, static sample => sample.BackendCommit?.Count ?? 0),
@@ -57,6 +61,7 @@ internal static class MemberMetricsSummarizer
 
             // This metric is the commit index. It is 0 while the member starts, and then jumps to the index in the WAL.
             WritesPerSecond = first.CommittedProposals > 0 ? Increase(static sample => sample.CommittedProposals) / seconds : null,
+            SlowRequestsPerMinute = 60 * Increase(static sample => sample.SlowRequests) / seconds,
             LeaderChanges = (long?)Increase(static sample => sample.LeaderChanges),
             LateHeartbeats = (long?)Increase(static sample => sample.LateHeartbeats),
             SnapshotSendFailures = (long?)Increase(static sample => sample.SnapshotSendFailures),

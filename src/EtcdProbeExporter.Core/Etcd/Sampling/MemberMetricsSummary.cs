@@ -61,17 +61,34 @@ internal sealed record MemberMetricsSummary
     /// </summary>
     public TimeSpan? ResponseTime { get; init; }
 
-    /// <summary>The time that a fifth of the metrics requests in the window took, and at least two. Null if there were too few.</summary>
+    /// <summary>
+    /// The time beyond the network delay that a fifth of the metrics requests in the window took, and at least two. Null if there were too
+    /// few.
+    /// </summary>
     public TimeSpan? RecurringResponseTime { get; init; }
 
     public TimeSpan? FastestResponseTime { get; init; }
 
     public TimeSpan? LatestResponseTime { get; init; }
 
+    /// <summary>The median TCP handshake of the last three metrics requests, or the latest one if that took longer.</summary>
+    public TimeSpan NetworkDelay { get; init; }
+
     public long? ResidentMemoryBytes { get; init; }
 
     /// <summary>The raft proposals that the member saw committed per second.</summary>
     public double? WritesPerSecond { get; init; }
+
+    /// <summary>The requests per minute that took longer than etcd's warning limit, which is 100 ms by default.</summary>
+    public double? SlowRequestsPerMinute { get; init; }
+
+    public SlowRequestTrend SlowRequestTrend { get; init; } = SlowRequestTrend.None;
+
+    /// <summary>Whether the window has an fsync of over a second.</summary>
+    public bool HasLongFsync => WalFsync?.CountAbove(TimeSpan.FromSeconds(1)) > 0;
+
+    /// <summary>Whether it has one that is not the first in the last few minutes, nor part of the same burst.</summary>
+    public bool HasRecurringLongFsyncs { get; init; }
 
     public long? LeaderChanges { get; init; }
 

@@ -11,6 +11,9 @@ namespace EtcdProbeExporter.Etcd.Sampling;
 /// <param name="IsSinceStart">Whether the latency covers the life of the process, because the window has no observation.</param>
 internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, bool IsSinceStart = false)
 {
+    /// <summary>The first record is this many times too low.</summary>
+    public const double WarmUpFactor = 1 / AverageWeight;
+
     /// <summary>A younger process reports too little.</summary>
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(90);
 

@@ -16,13 +16,25 @@ internal sealed record Signal(string Name, string Series, SignalKind Kind, Signa
     /// <summary>What to check if the value falls. Null if a fall is not reported, because it only follows from the problem.</summary>
     public string? CheckIfLower { get; init; }
 
-    /// <summary>How long a process must have run for the value to be meaningful.</summary>
+    /// <summary>Whether the value rises with any delay, so that a first step cannot start from it.</summary>
+    public bool IsSymptom { get; init; }
+
+    /// <summary>For how long a new process reports too little, by up to <see cref="PeerRoundTrip.WarmUpFactor"/>.</summary>
     public TimeSpan WarmUp { get; init; }
+
+    /// <summary>The series from which the value is computed.</summary>
+    public string[] Inputs => Kind switch
+    {
+        SignalKind.Mean => [$"{Series}_sum", $"{Series}_count"],
+        SignalKind.CountAbove => [Series, $"{Series[..Series.IndexOf("_bucket", StringComparison.Ordinal)]}_count"],
+        _ => [Series],
+    };
 
     /// <summary>Returns the change between two periods, or null if the signal did not move or a value is unknown.</summary>
     public SignalChange? Compare(SignalPeriod before, SignalPeriod after)
     {
-        if (before.Measure(this) is not { } from || after.Measure(this) is not { } to)
+        // A short baseline may have no observation of a mean, such as the RTT that etcd records every 30 seconds.
+        if ((before.Measure(this) ?? before.End.GetMeanSinceStart(this)) is not { } from || after.Measure(this) is not { } to)
         {
             return null;
         }
@@ -31,7 +43,9 @@ internal sealed record Signal(string Name, string Series, SignalKind Kind, Signa
         var hasMoved = Kind switch
         {
             SignalKind.Identity => Math.Abs(to - from) > Floor,
-            SignalKind.Count => change.Factor >= MinFactor && to / after.Seconds >= MinFactor * from / before.Seconds,
+            SignalKind.Count or SignalKind.CountAbove =>
+                change.Factor >= MinFactor && to / after.Seconds >= MinFactor * from / before.Seconds,
+            _ when before.Start.Uptime < WarmUp => change.Factor >= MinFactor && to > PeerRoundTrip.WarmUpFactor * from,
             _ => change.Factor >= MinFactor,
         };
         return hasMoved && (change.IsRise || CheckIfLower is not null) ? change : null;
@@ -57,6 +71,9 @@ internal enum SignalKind
 
     /// <summary>The increase of a counter, for something that rarely happens.</summary>
     Count,
+
+    /// <summary>The number of observations above a histogram's bucket, which is the signal's series.</summary>
+    CountAbove,
 
     /// <summary>The mean of a histogram or summary.</summary>
     Mean,

@@ -8,13 +8,15 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
 {
     public static readonly SignalHistory Empty = new([]);
 
-    /// <summary>It covers two idle sampling intervals before a problem, and the time that it takes to confirm the problem.</summary>
-    private static readonly TimeSpan Retention = TimeSpan.FromMinutes(5);
+    /// <summary>It covers two idle sampling intervals before a problem, and the four that it can take to confirm the problem.</summary>
+    private static readonly TimeSpan Retention = TimeSpan.FromMinutes(7);
 
     /// <summary>A cause can precede its first symptom by this much. Older readings are also thinned out to this spacing.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan BaselineLength = TimeSpan.FromSeconds(55);
+
+    private static readonly TimeSpan MinMeanPause = TimeSpan.FromSeconds(10);
 
     /// <summary>The last few seconds, or null if there is only one reading.</summary>
     public SignalPeriod? Recent => GetPeriodUntil(Readings.Length - 1, MemberMetricsSummarizer.RecentWindow);
@@ -52,6 +54,18 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
         && period.End.At <= onset
             ? period
             : null;
+
+    /// <summary>
+    /// Returns whether a counted event keeps returning: it has occurred at least twice, and with a pause of several seconds on average. One
+    /// burst of events does not count.
+    /// </summary>
+    public bool Recurs(Signal signal)
+    {
+        var periods = Readings.Zip(Readings.Skip(1), (start, end) => new SignalPeriod(start, end))
+            .Where(period => period.Measure(signal) > 0).ToList();
+        return periods is [var first, .., var last]
+            && last.Start.At - first.End.At >= (periods.Sum(period => period.Measure(signal)!.Value) - 1) * MinMeanPause;
+    }
 
     /// <summary>Returns the shortest period of at least the given length, or as much of it as the process has been sampled.</summary>
     private SignalPeriod? GetPeriodUntil(int index, TimeSpan length)

@@ -31,6 +31,16 @@ internal sealed record SignalReading(Instant At, ImmutableArray<double> Values, 
         }
     }
 
+    /// <summary>
+    /// Whether the counters of gRPC requests are complete. The exporter's own reads show that they exist. etcd 3.6.0 to 3.6.5 counts the
+    /// requests of only one client listener (etcd issue 20871).
+    /// </summary>
+    public bool CountsAllRequests => this[Signals.GetRequests("Range")] > 0 && this[Signals.VersionSeries] is < 3_006_000 or > 3_006_005;
+
+    /// <summary>Returns the mean of all observations of the process, or null if there are none or the signal is not a mean.</summary>
+    public double? GetMeanSinceStart(Signal signal) =>
+        signal is { Kind: SignalKind.Mean, Inputs: [var sum, var count] } && this[count] > 0 ? this[sum] / this[count] : null;
+
     public bool IsSameProcess(SignalReading other) =>
         Math.Abs(this[Signals.StartTime.Series] - other[Signals.StartTime.Series]) <= Signals.StartTime.Floor;
 }
@@ -44,8 +54,9 @@ internal sealed record SignalPeriod(SignalReading Start, SignalReading End)
     public double? Measure(Signal signal) => signal.Kind switch
     {
         SignalKind.Level or SignalKind.Identity => End[signal.Series],
-        _ when !End.IsSameProcess(Start) || Start.Uptime < signal.WarmUp => null,
+        _ when !End.IsSameProcess(Start) => null,
         SignalKind.Count => GetIncrease(signal.Series),
+        SignalKind.CountAbove => End[signal.Series] > 0 ? GetIncrease(signal.Inputs[1]) - GetIncrease(signal.Series) : null,
         SignalKind.Rate => GetIncrease(signal.Series) / Seconds,
         _ => GetIncrease($"{signal.Series}_count") is >= 1 and var count ? GetIncrease($"{signal.Series}_sum") / count : null,
     };

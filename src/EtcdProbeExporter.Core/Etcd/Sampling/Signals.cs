@@ -15,6 +15,7 @@ internal static class Signals
     private const string FindClient = "On a member's node, ss -tin shows the bytes for each connection.";
     private const string FindSlowRequests = "Search the log output for \"took too long\". Requests also wait for a slow disk or CPU.";
     private const string CheckDisk = "Check the disk for other I/O and for a throughput or IOPS limit (iostat -x).";
+    private const string CheckCompactions = "If compactions delay requests, run them more often, so that each has less to do.";
     private const string CheckPeerNetwork = "Check that the peers run, and the peer network (port 2380) for packet loss and saturation.";
 
     public static readonly Signal BytesFromClients = new(
@@ -44,6 +45,20 @@ internal static class Signals
         Group = SignalGroup.EtcdWork,
     };
 
+    /// <summary>A few such fsyncs change neither the mean nor the p99 of a busy member. etcd logs them as "slow fdatasync".</summary>
+    public static readonly Signal LongFsyncs = new(
+        "WAL fsyncs over 1 s", "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"1.024\"", CountAbove, Number, 0.25, CheckDisk)
+    {
+        Group = SignalGroup.ResourceDelays,
+    };
+
+    /// <summary>Despite the name of the series, etcd counts reads too, with the time that they wait (server/etcdserver/util.go).</summary>
+    public static readonly Signal SlowRequests = new("slow requests", "etcd_server_slow_apply_total", Count, Number, 1.5, FindSlowRequests)
+    {
+        IsSymptom = true,
+        Group = SignalGroup.RequestDelays,
+    };
+
     public static readonly ImmutableArray<Signal> All =
     [
         BytesFromClients,
@@ -65,8 +80,11 @@ internal static class Signals
             new("leases expired", "etcd_debugging_server_lease_expired_total", Rate, Number, 5,
                 "Find the client that grants many leases, or that has stopped renewing them."),
             new("watch events", "etcd_debugging_mvcc_events_total", Rate, Number, 200, "Look for busy keys that many clients watch."),
-            new("revisions compacted", "etcd_debugging_mvcc_db_compaction_keys_total", Count, Number, 500,
-                "A compaction ran. If compactions delay requests, run them more often, so that each has less to do."),
+
+            // etcd adds to the first series when a compaction ends, and to the second while it runs (mvcc/kvstore_compaction.go).
+            new("revisions compacted", "etcd_debugging_mvcc_db_compaction_keys_total", Count, Number, 500, CheckCompactions),
+            new("compaction batches", "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_count", Count, Number, 1,
+                CheckCompactions),
             new("defragmentations", GetRequests("Defragment"), Count, Number, 0.5,
                 "A member serves no requests while it defragments. Check what starts defragmentations."),
             new("time in snapshots", "etcd_disk_backend_snapshot_duration_seconds_sum", Count, Seconds, 0.25,
@@ -93,8 +111,8 @@ internal static class Signals
                 "Look for large reads, slow watchers or a growing database.")
             {
                 MinFactor = 1.5,
-                CheckIfLower = "Unless the member restarted or was defragmented, check its node for memory pressure, which evicts the "
-                    + "database from the page cache.",
+                CheckIfLower = "That is normal after a restart, a defragmentation, a bulk load or large reads. Otherwise, the kernel may "
+                    + "have evicted the database from the page cache.",
             },
             new("database size", "etcd_mvcc_db_total_size_in_bytes", Level, Bytes, 50e6,
                 "Find what fills the database, and check that compactions run.") { MinFactor = 1.5 },
@@ -105,6 +123,7 @@ internal static class Signals
             },
             new("open files", "process_open_fds", Level, Number, 50, "Find the client that opens connections and keeps them (ss -tn).")),
 
+        LongFsyncs,
         .. CreateGroup(
             SignalGroup.ResourceDelays,
             new("mean WAL fsync", "etcd_disk_wal_fsync_duration_seconds", Mean, Seconds, 0.005, CheckDisk),
@@ -115,25 +134,28 @@ internal static class Signals
             new("peer disconnects", "etcd_network_disconnected_peers_total", Count, Number, 0.5, CheckPeerNetwork),
             new("messages dropped for peers", "etcd_network_peer_sent_failures_total", Count, Number, 5, CheckPeerNetwork)),
 
+        SlowRequests,
         .. CreateGroup(
             SignalGroup.RequestDelays,
             new("late heartbeats", "etcd_server_heartbeat_send_failures_total", Count, Number, 2,
                 "The leader waited for its disk or for CPU. Check both, including its CPU limit."),
             new("mean range read", "etcd_server_range_duration_seconds", Mean, Seconds, 0.005, FindSlowRequests),
-            new("pending proposals", "etcd_server_proposals_pending", Level, Number, 20, "Writes arrive faster than they are applied."),
+            new("pending proposals", "etcd_server_proposals_pending", Level, Number, 20, "Writes arrive faster than they are applied.")
+            {
+                IsSymptom = true,
+            },
             new("slow watchers", "etcd_debugging_mvcc_slow_watcher_total", Level, Number, 0.5,
                 "Find the client that reads its watches too slowly, or that watches from an old revision.")),
         .. CreateGroup(SignalGroup.RequestDelays, [.. CreateApplies("Put", "Txn", "DeleteRange", "LeaseRevoke", "Compaction")]),
     ];
 
     /// <summary>The series that a <see cref="SignalReading"/> holds, in order.</summary>
-    public static readonly ImmutableArray<string> Series =
-        [.. All.SelectMany(signal => signal.Kind == Mean ? [$"{signal.Series}_sum", $"{signal.Series}_count"] : new[] { signal.Series })];
+    public static readonly ImmutableArray<string> Series = [.. All.SelectMany(signal => signal.Inputs).Distinct()];
+
+    public static string GetRequests(string method) => $"grpc_server_started_total{{grpc_method=\"{method}\"";
 
     private static IEnumerable<Signal> CreateGroup(SignalGroup group, params Signal[] signals) =>
         signals.Select(signal => signal with { Group = group });
-
-    private static string GetRequests(string method) => $"grpc_server_started_total{{grpc_method=\"{method}\"";
 
     /// <param name="floor">The requests per second. It is low, because a few expensive requests can use a whole core.</param>
     private static IEnumerable<Signal> CreateRequests(double floor, params string[] methods) => methods.Select(method => new Signal(

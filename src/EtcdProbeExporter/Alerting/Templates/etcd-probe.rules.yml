@@ -154,6 +154,7 @@ groups:
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
+          writes_fail: "Cause not determined. Read the members' log output, starting with the leader. Never restart more than one member at a time."
           otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
       # Pages if the latest linearizable read failed on all endpoints.
       - alert: EtcdClusterReadsFailing
@@ -172,6 +173,7 @@ groups:
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
+          reads_fail: "Cause not determined. Read the members' log output, starting with the leader. Never restart more than one member at a time."
           otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
       # Pages if fewer than a majority of the voting members can participate in quorum. An exporter that cannot reach a member underestimates
       # the failure tolerance, so the highest negative value is reported.
@@ -682,7 +684,7 @@ groups:
           cut_from_peers: "Repair the peer connection of member {member}: no heartbeats reach it. Its log output shows whether the network (port 2380), a peer URL or a certificate is at fault."
           defragmenting: "Wait while member {member} defragments, and do not restart it or defragment another member. If it takes longer than usual, check the disk of node {node} (iostat -x, dmesg)."
           not_judged: "Wait for the first probes of {endpoint}. If they do not complete within one interval plus the timeout, read the exporter's log output."
-          unknown: "Cause not determined. Check the latest probe results of {endpoint} on the status page, and read the log output of member {member}."
+          unknown: "Cause not determined. Check the latest probe results of {endpoint}, and read the log output of member {member}."
           unreachable: "Cause not determined. Check whether node {node} is up and etcd is running there. If so, check the firewalls and routes to {endpoint}."
           down_with_full_disk: "Free disk space on node {node}, then start member {member}. Do not delete files in its data directory."
           no_leader: "Cause not determined. Read the log output of member {member} on node {node} for peer connection errors and slow fdatasync. The other members have a leader."

@@ -87,6 +87,9 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// </summary>
     public bool IsAboutData { get; init; }
 
+    /// <summary>Whether the step only tells several members or their links apart, so that a cluster of one needs another.</summary>
+    public bool StepAssumesPeers { get; init; }
+
     /// <summary>Whether the step starts a member, either as its action or after it.</summary>
     public bool StartsMember { get => field || Action == RemediationAction.Start; init; }
 

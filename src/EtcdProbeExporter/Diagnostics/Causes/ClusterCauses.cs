@@ -28,6 +28,7 @@ internal static class ClusterCauses
     {
         PresentTense = "is not accepting writes",
         PastTense = "did not accept writes",
+        StepAssumesPeers = true,
         IsClusterProbeFailure = true,
         Specificity = Specificity.Consequence,
         StopsWrites = true,
@@ -37,6 +38,7 @@ internal static class ClusterCauses
     {
         PresentTense = "is not serving reads",
         PastTense = "did not serve reads",
+        StepAssumesPeers = true,
         IsClusterProbeFailure = true,
         Specificity = Specificity.Consequence,
     };
@@ -72,6 +74,7 @@ internal static class ClusterCauses
         {
             PresentTense = "responds but is not completing writes",
             PastTense = "responded but did not complete writes",
+            StepAssumesPeers = true,
             StopsWrites = true,
             Symptom = SymptomKind.Failure,
         };

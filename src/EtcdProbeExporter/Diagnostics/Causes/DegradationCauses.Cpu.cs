@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
@@ -59,11 +60,12 @@ internal static partial class DegradationCauses
         MayWaitForCpu(member, window) && latency <= CpuEvidence.OutlierFactor * GetCpuDelay(member);
 
     /// <summary>
-    /// A slow path from the exporter delays a small read just as much. A lack of CPU delays the metrics far more. Without a recent read,
-    /// the distance is unknown, and the response time shows nothing.
+    /// A slow path from the exporter delays a small read and the TCP handshake just as much. A lack of CPU delays the metrics far more.
+    /// Without a recent read, the distance is unknown, and the response time shows nothing.
     /// </summary>
     private static bool RespondsSlowly(MemberWindow member, TimeSpan? responseTime, ClusterWindow window) =>
-        responseTime is { } time && member.FastestRead is { } distance && time >= 1.5 * distance
+        responseTime is { } time && member.FastestRead is { } distance
+        && time >= 1.5 * distance.AtLeast(member.Metrics.NetworkDelay)
         && CpuEvidence.IsSlowResponse(time, member.Metrics, window.Members.Select(other => other.Metrics));
 
     /// <summary>Returns the longest wait that the member's figures show, or zero if they are unknown.</summary>

@@ -12,7 +12,8 @@ internal static partial class DegradationCauses
     public static readonly Cause SlowFsyncs =
         new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.ReduceLoad, RemediationTarget.Disk)
         {
-            RequiredEvidence = "The member's fsyncs or commits are repeatedly above the alert threshold, and it does not lack CPU.",
+            RequiredEvidence = "The member's fsyncs or commits are repeatedly above the alert threshold, or fsyncs of over a second keep "
+                + "returning. It does not lack CPU.",
             PresentTense = "has a slow disk",
             PastTense = "had a slow disk",
             Specificity = Specificity.Vague,
@@ -33,6 +34,37 @@ internal static partial class DegradationCauses
         metrics => metrics.RecentWalFsync?.Mean >= LatencyLimits.RecommendedFsync
             || window.Thresholds.BackendCommit.EvaluateRecent(metrics) == Severity.Critical);
 
+    /// <summary>
+    /// Finds disks that are fast, except for an occasional fsync of seconds. A process that pauses also reports those, but then its local
+    /// reads are slow too.
+    /// </summary>
+    private static IEnumerable<DegradationEvidence> FindRareLongFsyncs(ClusterWindow window)
+    {
+        var stalling = window.Members.Where(member => member.Metrics.HasRecurringLongFsyncs
+            && GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead
+            && GetLongest(member) >= window.Thresholds.WalFsync.Threshold.Critical
+            && !MayBeCpuDelay(GetLongest(member), member, window)).ToList();
+        return
+            from suspect in window.SelectSuspects(stalling, member => GetLongest(member).TotalSeconds)
+            let names = JoinNames([.. stalling.Select(member => member.Name)])
+            let finding = CreateFinding(
+                SlowFsyncs,
+                suspect,
+                stalling,
+                $"WAL fsync keeps stalling on {names}",
+                $"the longest on {suspect.Name} took over {Format(GetLongest(suspect))}, "
+                    + $"and most take {Format(suspect.Metrics.WalFsync!.Usual)}")
+            let described = finding with
+            {
+                // These are metric labels, and the search for slow fsyncs takes over whenever several stall in a row.
+                Headline = DescribeSlowDisks(window.Thresholds.WalFsync, stalling, IsEverywhere(stalling, window)),
+                StepTemplate = GetSlowDiskStep(suspect, window),
+            }
+            select new DegradationEvidence(described, 2 * GetLongest(suspect)) { ShowsImpact = true };
+
+        static TimeSpan GetLongest(MemberWindow member) => member.Metrics.WalFsync!.LongestAtLeast;
+    }
+
     /// <summary>Reports the remaining slow commits without a cause.</summary>
     private static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
         from evidence in FindSlowDisks(window, EndpointCauses.Slow, window.Thresholds.BackendCommit, _ => true)
@@ -47,7 +79,7 @@ internal static partial class DegradationCauses
         // A process that pauses also reports some slow operations. It is not grouped with a member whose disk is slow throughout.
         slow = slow.FindAll(member => operation.IsSlowOnAverage(member.Metrics)) is { Count: > 0 } throughout ? throughout : slow;
         var ongoing = slow.FindAll(member => operation.EvaluateRecent(member.Metrics) is not null && pointsToDisk(member.Metrics));
-        var isEverywhere = slow.Count > 1 && slow.Count == window.State.View.MemberList?.Count;
+        var isEverywhere = IsEverywhere(slow, window);
         var (fsync, commit) = (window.Thresholds.WalFsync, window.Thresholds.BackendCommit);
         foreach (var suspect in window.SelectSuspects(ongoing, member => operation.GetP99(member.Metrics).TotalSeconds))
         {
@@ -79,6 +111,9 @@ internal static partial class DegradationCauses
         }
     }
 
+    private static bool IsEverywhere(List<MemberWindow> members, ClusterWindow window) =>
+        members.Count > 1 && members.Count == window.State.View.MemberList?.Count;
+
     /// <summary>Names the slowest member only if it stands out by more than one histogram bucket, so that the text is stable.</summary>
     private static string DescribeSlowDisks(DiskOperation operation, List<MemberWindow> slow, bool isEverywhere)
     {
@@ -95,7 +130,7 @@ internal static partial class DegradationCauses
     {
         const string ReduceLoad = "Reduce other I/O on the disk of node {node}.";
         var (fsync, commit) = (window.Thresholds.WalFsync, window.Thresholds.BackendCommit);
-        if (!fsync.IsSlowOnAverage(suspect.Metrics) && GetLevel(suspect, fsync) == Severity.Warning)
+        if (!fsync.IsSlowOnAverage(suspect.Metrics) && !suspect.Metrics.HasLongFsync && GetLevel(suspect, fsync) == Severity.Warning)
         {
             return "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
                 + "Only some of its fsyncs are slow, which a process that pauses also reports.";
@@ -107,7 +142,7 @@ internal static partial class DegradationCauses
         }
 
         var voters = window.Members.Where(member => member.Endpoint.Probes.Status is { IsLearner: false }).ToList();
-        var slow = voters.FindAll(member => IsSlow(member, fsync) || IsSlow(member, commit));
+        var slow = voters.FindAll(member => IsSlow(member, fsync) || IsSlow(member, commit) || member.Metrics.HasRecurringLongFsyncs);
         if (voters.Except(slow).Any(member => member is { Endpoint.Traits.IsUsable: true, Metrics.WalFsync.Count: > 0 }))
         {
             return ReduceLoad
@@ -128,8 +163,12 @@ internal static partial class DegradationCauses
         new[] { operation.Threshold.EvaluateSustained(operation.InWindow(member.Metrics)), operation.EvaluateRecent(member.Metrics) }
             .MostSevere();
 
-    /// <summary>Whether fsyncs complete, and no fsync or commit came close to the delay. Unknown figures rule out nothing.</summary>
-    private static bool HasFastDisk(MemberWindow member, TimeSpan delay) => member.Metrics is { RecentWalFsync: { Count: > 0 } fsyncs }
-        && fsyncs.CountAbove(delay / RuleOutFactor) == 0
-        && (member.Metrics.RecentBackendCommit?.CountAbove(delay / RuleOutFactor) ?? 0) == 0;
+    /// <summary>
+    /// Whether fsyncs complete, the latest fsyncs and commits are far faster than the delay, and none in the window was about as long.
+    /// Unknown figures rule out nothing.
+    /// </summary>
+    private static bool HasFastDisk(MemberWindow member, TimeSpan delay) =>
+        member.Metrics is { RecentWalFsync.Count: > 0 } metrics
+        && new[] { metrics.RecentWalFsync, metrics.RecentBackendCommit }.All(latency => !(latency?.CountAbove(delay / RuleOutFactor) > 0))
+        && new[] { metrics.WalFsync, metrics.BackendCommit }.All(latency => !(latency?.CountAbove(delay / 2) > 0));
 }

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Diagnostics.Degradation;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-// Elections that repeat although no member lacks a resource.
+// Elections that repeat although no member lacks CPU or has a slow disk.
 internal static partial class DegradationCauses
 {
     private const int MinElections = 3;
@@ -45,6 +45,18 @@ internal static partial class DegradationCauses
             members,
             $"elections keep repeating: {elections} in {DisplayFormat.FormatDuration(period)}"
                 + (roundTrip is null ? "" : $", with a peer round-trip time of up to {Format(roundTrip)}"));
+
+        // Without pre-vote, a member whose link keeps failing forces an election each time that it returns.
+        if (FindOnlySlowPeer(FindSlowLinks(window), window) is { HasSlowLocalRequests: false } suspect && !MayWaitForCpu(suspect, window))
+        {
+            var node = FirstStep.GetNodeName(suspect.Endpoint.Probes, state.View);
+            finding = finding with
+            {
+                Summary = $"{finding.Summary} on the links of {suspect.Name}",
+                StepTemplate = $"Check the network between member {suspect.Name} on node {node} and the other members (port 2380) for "
+                    + "interruptions, packet loss and latency. Then check that --election-timeout is at least ten times the highest RTT.",
+            };
+        }
 
         // An election drops the writes in flight, which then wait for their timeout.
         return [new DegradationEvidence(finding, window.Timeout) { ShowsImpact = true, CoveredAlerts = [AlertCatalog.TermDivergence] }];

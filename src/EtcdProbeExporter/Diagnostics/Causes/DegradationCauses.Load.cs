@@ -36,7 +36,7 @@ internal static partial class DegradationCauses
         }
 
         // Every member applies every write, so members without additional clients can be busy too.
-        var growth = window.Members.ToDictionary(member => member, member => FindGrowth(member, window) ?? []);
+        var growth = window.Members.ToDictionary(member => member, member => FindGrowth(member, window));
         var busy = window.Members.Where(member => growth[member].Exists(IsCpu)).ToList();
         var overloaded = busy.FindAll(member => member.IsSlow && growth[member].Exists(IsClientWork));
         return
@@ -59,13 +59,17 @@ internal static partial class DegradationCauses
 
     private static bool IsWriteVolume(SignalChange change) => change.Signal == Signals.BytesFromClients && change.After >= MinWriteVolume;
 
-    /// <summary>Returns the signals that have tripled, largest change first, or null if the member lacks the samples.</summary>
-    private static List<SignalChange>? FindGrowth(MemberWindow member, ClusterWindow window)
+    /// <summary>Returns the signals that have tripled, largest change first.</summary>
+    private static List<SignalChange> FindGrowth(MemberWindow member, ClusterWindow window) =>
+        FindRises(member, window)?.FindAll(change => change.Factor >= GrowthFactor) ?? [];
+
+    /// <summary>Returns the signals that have risen, largest change first, or null if the member lacks the samples.</summary>
+    private static List<SignalChange>? FindRises(MemberWindow member, ClusterWindow window)
     {
         var before = window.Baseline.FindPeriod(member.Label)
             ?? window.Baseline.Members.GetValueOrDefault(member.Label)?.Signals.SinceStart;
         return before is not null && member.Metrics.Signals.Recent is { } recent
-            ? [.. Baseline.Compare(before, recent).Where(change => change is { IsRise: true, Factor: >= GrowthFactor })]
+            ? [.. Baseline.Compare(before, recent).Where(change => change.IsRise)]
             : null;
     }
 
@@ -75,16 +79,17 @@ internal static partial class DegradationCauses
         var changes =
             from member in window.Members
             where !window.HasOutage // Clients that fail over add load too.
-            from change in FindGrowth(member, window) ?? []
+            from change in FindGrowth(member, window)
             where usesResource(change)
             orderby change.Factor descending
-            select (Text: $"{DisplayFormat.FormatChange(change)} on {member.Name}", change.Check);
+            select (Text: $"{DisplayFormat.FormatChange(change)} on {member.Name}", change.Check, change.Signal);
         var step = finding.StepTemplate ?? finding.Cause!.StepTemplate;
         return changes.ToList() is not [var work, ..] ? finding : finding with
         {
             Evidence = DisplayFormat.JoinEvidence(work.Text, finding.Evidence),
-            StepTemplate = finding.Cause!.Target == RemediationTarget.Disk
-                ? $"{work.Check} The disk may be at its throughput limit. {step}"
+            GrownWork = work.Signal,
+            StepTemplate = EndpointCauses.IsUndeterminedSlowness(finding.Cause!) ? null // UndeterminedStep includes the work.
+                : finding.Cause!.Target == RemediationTarget.Disk ? $"{work.Check} The disk may be at its throughput limit. {step}"
                 : $"{step} Client traffic has also grown. {work.Check}",
         };
     }

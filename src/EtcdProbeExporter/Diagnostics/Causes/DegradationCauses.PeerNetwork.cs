@@ -25,14 +25,14 @@ internal static partial class DegradationCauses
             from member in window.Members
             let figure = DescribeRoundTrips(member, links, window) ?? DescribeSlowReads(member, window)
             where figure is not null && !MayWaitForCpu(member, window)
-            let finding = CreateFinding(SlowPeerLink, member, [member], $"the peer link of {member.Name} is slow or unreliable: {figure}")
+            let finding = CreateLinkFinding(member, [member], figure)
             let latency = GetLinkLatency(member, links)
             select new DegradationEvidence(AddClientWork(finding, window, IsWriteVolume), latency) { ShowsImpact = true };
     }
 
     /// <summary>
-    /// Finds slow links that have no member in common. Members that all lack CPU look the same, and none of them stands out, so each must
-    /// serve its metrics far faster than a round trip.
+    /// Finds the remaining slow links, such as those of a member whose clients' link is slow too. Members that all lack CPU look the same,
+    /// and none of them stands out, so each must serve its metrics far faster than a round trip.
     /// </summary>
     private static IEnumerable<DegradationEvidence> FindSlowPeerNetwork(ClusterWindow window)
     {
@@ -40,16 +40,38 @@ internal static partial class DegradationCauses
         var members = window.Members.Where(member => links.Exists(link => link.Connects(member.Endpoint.LastMemberId))).ToList();
         if (members.Exists(member => WaitsForPeers(member, links, window)) && !members.Exists(MayLackCpu))
         {
-            var finding = CreateFinding(SlowPeerLink, null, members, $"the peer network is slow: {FormatRoundTrips(links, window)}");
             const string Step = "Check the peer network (port 2380) for saturation, packet loss and latency. Do not restart any member.";
-            finding = finding with { Headline = "The peer network is slow", StepTemplate = Step };
+            var finding = FindOnlySlowPeer(links, window) is { } suspect
+                ? CreateLinkFinding(suspect, members, FormatRoundTrips(links, window))
+                : CreateFinding(SlowPeerLink, null, members, $"the peer network is slow: {FormatRoundTrips(links, window)}") with
+                {
+                    Headline = "The peer network is slow",
+                    StepTemplate = Step,
+                };
             yield return new(finding, members.Max(m => GetLinkLatency(m, links))) { ShowsImpact = true };
         }
 
         bool MayLackCpu(MemberWindow member) => MayBeCpuDelay(links[0].RoundTrip, member, window)
             || (member is { Metrics.ResponseTime: { } response, FastestRead: { } distance }
-                && PeerLink.OutlierFactor * (response - distance) > links[0].RoundTrip);
+                && PeerLink.OutlierFactor * (response - distance.AtLeast(member.Metrics.NetworkDelay)) > links[0].RoundTrip);
     }
+
+    private static Finding CreateLinkFinding(MemberWindow suspect, IEnumerable<MemberWindow> degraded, string figure) =>
+        CreateFinding(SlowPeerLink, suspect, degraded, $"the peer link of {suspect.Name} is slow or unreliable: {figure}");
+
+    /// <summary>Returns the member at one end of all links, or null if there is none or only one link.</summary>
+    private static MemberWindow? FindCommonMember(List<PeerLink> links, ClusterWindow window) =>
+        window.Members.FirstOrDefault(member => links.Count > 1 && links.TrueForAll(link => link.Connects(member.Endpoint.LastMemberId)));
+
+    /// <summary>
+    /// Returns the common member if two others have measured the delay to it. The members record at different times, so its own figures
+    /// may only be the first to show a delay on all links.
+    /// </summary>
+    private static MemberWindow? FindOnlySlowPeer(List<PeerLink> links, ClusterWindow window) =>
+        FindCommonMember(links, window) is { } suspect && window.Members.Count(member => member.Metrics.PeerRoundTrips.Any(peer =>
+            peer.PeerId == suspect.Endpoint.LastMemberId && peer.Latency.P99 >= LatencyLimits.DegradedPeerLink)) > 1
+            ? suspect
+            : null;
 
     /// <summary>Returns the links that are much slower than usual. A cluster that spans regions is not degraded.</summary>
     private static List<PeerLink> FindSlowLinks(ClusterWindow window)
@@ -85,9 +107,7 @@ internal static partial class DegradationCauses
     }
 
     private static string? DescribeRoundTrips(MemberWindow member, List<PeerLink> links, ClusterWindow window) =>
-        links.Count > 1 && links.TrueForAll(link => link.Connects(member.Endpoint.LastMemberId)) && WaitsForPeers(member, links, window)
-            ? FormatRoundTrips(links, window)
-            : null;
+        member == FindCommonMember(links, window) && WaitsForPeers(member, links, window) ? FormatRoundTrips(links, window) : null;
 
     private static string FormatRoundTrips(List<PeerLink> links, ClusterWindow window) =>
         $"round-trip time {PeerLink.Format(links, window.State)} (usual: up to {Format(links.Max(link => GetUsual(link, window)))})";
@@ -103,7 +123,7 @@ internal static partial class DegradationCauses
         var reads = member.SlowRequests
             .Where(read => read is { Operation: ProbeOperation.Get, Succeeded: true } && read.EndedAt <= member.Metrics.SampledAt).ToList();
         if (reads.Count < 2 || member is not { IsSlow: true, HasSlowLocalRequests: false, SerializableRead: { } localRead }
-            || window.Leader?.LinearizableRead is not { } leaderRead)
+            || member == window.Leader || window.Leader?.LinearizableRead is not { } leaderRead)
         {
             return null;
         }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
@@ -18,7 +19,7 @@ internal static partial class DegradationCauses
         let described = AddClientWork(AddRuledOut(finding, member, window), window, IsClientWork)
         select new DegradationEvidence(described, member.Delay) { ShowsImpact = true };
 
-    /// <summary>Adds the resources that the figures of every member rule out, and limits the step to the others.</summary>
+    /// <summary>Adds the resources that the figures of every member rule out.</summary>
     private static Finding AddRuledOut(Finding finding, MemberWindow suspect, ClusterWindow window)
     {
         finding = finding with { DegradedEndpoints = [suspect.Label] };
@@ -28,8 +29,6 @@ internal static partial class DegradationCauses
             return finding with
             {
                 Evidence = JoinEvidence(finding.Evidence, "the member's metrics cannot be read, so set metrics_url to their address"),
-                StepTemplate = $"{finding.Cause!.StepTemplate} The exporter cannot read the member's metrics, which may show the cause. "
-                    + "Set metrics_url to their address.",
             };
         }
 
@@ -40,28 +39,30 @@ internal static partial class DegradationCauses
             return finding;
         }
 
-        // An fsync or commit that is still running appears in no metric. The commit delays the member's reads.
+        // An fsync or commit that is still running appears in no metric, so a slow request must have completed before the sample.
         var (fsync, response) = (members.Max(m => m.Metrics.WalFsync?.P99), members.Max(m => m.Metrics.ResponseTime));
-        var areDisksFast = members.All(member =>
-            HasFastDisk(member, delay) && member.Metrics.TimeSinceFsync == TimeSpan.Zero && !member.HasSlowLocalRequests);
+        var completedAt = suspect.SlowRequests.Where(request => request.Succeeded).Min(request => (Instant?)request.EndedAt);
+        var areDisksFast = members.All(member => member.Metrics.SampledAt >= completedAt
+            && HasFastDisk(member, delay) && member.Metrics.TimeSinceFsync == TimeSpan.Zero && !member.HasSlowLocalRequests);
         var hasEnoughCpu = response is { } time && RuleOutFactor * time < delay && !members.Any(member => WaitsForCpu(member, window));
         var ruledOut = Select(
             (areDisksFast, $"slow disks (WAL fsync p99 up to {Format(fsync)})"),
             (hasEnoughCpu, $"a lack of CPU (metrics served in up to {Format(response)})"),
-            (members.All(member => FindGrowth(member, window) is { } growth && !growth.Exists(IsClientWork)), "a surge in client requests"),
+            (members.All(HasUsualRequests), "a surge in client requests"),
             (members.All(member => member.Metrics.LeaderChanges == 0), "elections"));
         var nodes = suspect == window.Leader ? "node {node}" : "node {node} and of the leader";
-        var remaining = Select(
-            (finding.Cause == EndpointCauses.SlowClientNetwork, "the network path to {endpoint}"),
-            (!areDisksFast && finding.Cause == EndpointCauses.Slow, $"the disk of {nodes}"),
-            (!hasEnoughCpu, $"the CPU load and memory of {nodes}"),
-            (true, "the peer network (port 2380)"),
-            (true, "the log output of member {member} for slow applies"));
         return finding with
         {
+            NotRuledOut = Select(
+                (!areDisksFast && finding.Cause == EndpointCauses.Slow, $"the disk of {nodes}"),
+                (!hasEnoughCpu, $"the CPU load and memory of {nodes}"),
+                (window.State.View.MemberList is not [_], "the peer network (port 2380)")),
             Evidence = JoinEvidence(finding.Evidence, ruledOut.Count > 0 ? $"the members' metrics rule out {JoinNames(ruledOut)}" : ""),
-            StepTemplate = $"Cause not determined. Check {JoinNames(remaining)}.",
         };
+
+        // Any rise that the list of changes would show counts, although a finding about load needs a larger one.
+        bool HasUsualRequests(MemberWindow member) => member.Metrics.Signals.Readings is [.., { CountsAllRequests: true }]
+            && FindRises(member, window) is { } rises && !rises.Exists(IsClientWork);
 
         static List<string> Select(params (bool Applies, string Text)[] items) => [.. items.Where(i => i.Applies).Select(i => i.Text)];
     }

@@ -17,8 +17,8 @@ internal static partial class DegradationCauses
     /// </summary>
     private static readonly Func<ClusterWindow, IEnumerable<DegradationEvidence>>[] Searches =
     [
-        FindClientLoad, FindSlowFsyncs, FindCpuStarvation, FindSlowCommits, FindSlowPeerLink, FindRepeatedElections, FindSlowPeerNetwork,
-        FindSlowRequests, FindSlowBackend,
+        FindClientLoad, FindSlowFsyncs, FindRareLongFsyncs, FindCpuStarvation, FindSlowCommits, FindSlowPeerLink, FindRepeatedElections,
+        FindSlowPeerNetwork, FindSlowRequests, FindSlowBackend,
     ];
 
     public static IReadOnlyList<Cause> All => [ClientLoad, SlowFsyncs, CpuStarvation, SlowCommits, SlowPeerLink, RepeatedElections];

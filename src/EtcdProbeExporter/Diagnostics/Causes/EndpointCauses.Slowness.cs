@@ -49,6 +49,8 @@ internal static partial class EndpointCauses
         Symptom = SymptomKind.Slowness,
     };
 
+    public static bool IsUndeterminedSlowness(Cause cause) => cause == Slow || cause == SlowClientNetwork;
+
     /// <summary>Returns the cause for slow puts through an endpoint whose state is still healthy.</summary>
     public static Cause FindForSlowPuts(EndpointHealth endpoint, ClusterState cluster) =>
         Array.Find([ProxyPartlySlow, SlowClientNetwork], cause => cause.Condition!(endpoint, cluster)) ?? Slow;

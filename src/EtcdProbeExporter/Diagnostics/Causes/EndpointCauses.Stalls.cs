@@ -14,6 +14,7 @@ internal static partial class EndpointCauses
     {
         PresentTense = "responds to heartbeats but does not append entries",
         PastTense = "responded to heartbeats but did not append entries",
+        StepAssumesPeers = true,
         ShortText = "not appending entries",
         IsMatchedByRules = true,
         State = EndpointState.WriteStalled,
@@ -62,6 +63,7 @@ internal static partial class EndpointCauses
     {
         PresentTense = "is not completing writes",
         PastTense = "did not complete writes",
+        StepAssumesPeers = true,
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Wal, StallLocation.Undetermined],
         Specificity = Specificity.Vague,
@@ -88,6 +90,7 @@ internal static partial class EndpointCauses
     {
         PresentTense = "is not serving linearizable reads",
         PastTense = "did not serve linearizable reads",
+        StepAssumesPeers = true,
         State = EndpointState.ReadStalled,
         Symptom = SymptomKind.Failure,
     };

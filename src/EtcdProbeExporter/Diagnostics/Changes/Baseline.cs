@@ -16,6 +16,10 @@ internal sealed record Baseline(Instant Onset, DateTimeOffset OnsetUtc, IReadOnl
         state.TakenAt - (state.Probes.TakenAt - onset),
         state.Members.Where(e => e.Probes.Metrics is not null).ToDictionary(e => e.Label, e => e.Probes.Metrics!));
 
+    /// <summary>Adds the members that had no metrics at the onset, such as one that was down. Their readings go back further.</summary>
+    public Baseline AddMissingMembers(ClusterState state) =>
+        this with { Members = Members.UnionBy(Capture(state, Onset).Members, member => member.Key).ToDictionary() };
+
     /// <summary>Returns the signals that moved from one period to any of the later ones, largest change first.</summary>
     public static IEnumerable<SignalChange> Compare(SignalPeriod before, params SignalPeriod?[] later) => Signals.All
         .Select(signal => later.OfType<SignalPeriod>().Select(after => signal.Compare(before, after)).MaxBy(c => c?.Factor))

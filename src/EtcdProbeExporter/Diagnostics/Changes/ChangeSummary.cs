@@ -19,7 +19,7 @@ internal sealed record ChangeSummary
 
 [Description("A signal that moved. The values are those of the first member.")]
 internal sealed record Change(
-    [property: Description("Name of the signal, as listed in docs/causes.md.")] string Signal,
+    [property: Description("Name of the signal, as listed in docs/metrics.md.")] string Signal,
     [property: Description("Value before the problem, in the signal's unit.")] double Before,
     [property: Description("Value during the problem.")] double After,
     [property: Description("Members on which the signal moved, largest change first.")] IReadOnlyList<string> Members,

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd.Sampling;
@@ -5,44 +6,108 @@ using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Changes;
 
-/// <summary>Compares the beginning of a problem with the time before it, and then keeps the result. It is immutable.</summary>
-/// <param name="SampledAt">The time of the latest sample that <paramref name="Changes"/> includes.</param>
-internal sealed record ChangeTracker(Baseline Baseline, ChangeSummary Changes, Instant? SampledAt, bool IsForFault)
+/// <summary>
+/// Compares the beginning of a problem with the time before it, and then keeps the result. A problem that returns keeps its baseline,
+/// because the minute before its return would contain its earlier occurrence. The tracker is immutable.
+/// </summary>
+internal sealed record ChangeTracker(Baseline Baseline)
 {
     private const int MaxChanges = 8;
     private const int MaxChangesPerGroup = 3;
 
-    /// <summary>How long the comparison is updated. A problem that begins later gets a comparison of its own.</summary>
+    /// <summary>The default warning threshold for fsyncs and commits.</summary>
+    private const double MinAbnormalSeconds = 0.025;
+
+    /// <summary>Another change becomes the largest once it is this many times as large, so that the first step is stable.</summary>
+    private const int OvertakeFactor = 2;
+
+    /// <summary>How long the comparison is updated. Another problem that begins later gets a comparison of its own.</summary>
     private static readonly TimeSpan OnsetLength = TimeSpan.FromMinutes(2);
 
-    /// <param name="problem">The most urgent fault or degradation, or null if there is none.</param>
+    /// <summary>How far back a new baseline can reach, at the sampling interval of a healthy cluster.</summary>
+    private static readonly TimeSpan Retention = TimeSpan.FromMinutes(3);
+
+    public ChangeSummary Changes { get; private init; } = new();
+
+    /// <summary>The signal among <see cref="Changes"/> that rose most, or null if none can point to a cause.</summary>
+    public Signal? Largest { get; private init; }
+
+    /// <summary>The baseline with which slow requests are compared now, or null if they need a new one.</summary>
+    public Baseline? BaselineOfFault => AffectsClients && (!IsPaused || LastSeen.ContainsKey(ProblemKey.Slowness)) ? Baseline : null;
+
+    /// <summary>Whether there is no problem now, and the baseline is only kept for its return.</summary>
+    public bool IsPaused { get; private init; }
+
+    /// <summary>Whether the problem affected clients when it was last seen.</summary>
+    private bool AffectsClients { get; init; }
+
+    /// <summary>Whether it was a fault, and not only a notice.</summary>
+    private bool IsFault { get; init; }
+
+    /// <summary>When the comparison began, or began again.</summary>
+    private Instant StartedAt { get; init; }
+
+    /// <summary>The time of the latest sample that <see cref="Changes"/> includes.</summary>
+    private Instant? SampledAt { get; init; }
+
+    /// <summary>When each problem that uses this baseline was last seen.</summary>
+    private ImmutableDictionary<ProblemKey, Instant> LastSeen { get; init; } = [];
+
+    /// <param name="problem">The most urgent fault or degradation, or else the notice about slow requests. Null if there is none.</param>
     public static ChangeTracker? Update(ChangeTracker? tracker, Finding? problem, ClusterState state)
     {
+        var now = state.Probes.TakenAt;
         if (problem is null or { Cause: { IsExporterSide: true, Symptom: SymptomKind.None } })
         {
-            return null;
+            return now - tracker?.LastSeen.Values.Max() <= Retention ? tracker! with { IsPaused = true } : null;
         }
 
         // A degradation that has long been harmless has a new onset when it begins to affect clients.
+        var onset = problem.IsFault && tracker is { AffectsClients: false } && problem.Age > OnsetLength ? now : now - problem.Age;
+        var key = ProblemKey.Create(problem);
+        var next = tracker is not null && tracker.Covers(key, onset, now)
+            ? tracker.Continue(problem, state)
+            : new ChangeTracker(Baseline.Capture(state, onset)) { StartedAt = onset }.Compare(state);
+        return next with { IsFault = problem.IsFault, AffectsClients = key.AffectsClients, LastSeen = next.LastSeen.SetItem(key, now) };
+    }
+
+    /// <summary>A latency that has doubled but is still normal points to nothing.</summary>
+    private static bool MayPointToCause(SignalChange change) => change is { IsRise: true, Signal.IsSymptom: false }
+        && (change.Signal.Kind != SignalKind.Mean || change.After >= MinAbnormalSeconds);
+
+    private static Instant? GetSampledAt(ClusterState state) => state.Endpoints.Max(endpoint => endpoint.Probes.Metrics?.SampledAt);
+
+    /// <summary>
+    /// Returns whether the problem has used the baseline lately, or began soon after the baseline's own. A baseline without earlier samples
+    /// is not worth keeping for a problem that follows a pause.
+    /// </summary>
+    private bool Covers(ProblemKey key, Instant onset, Instant now) =>
+        (LastSeen.TryGetValue(key, out var seenAt) && now - seenAt <= Retention)
+        || (onset - Baseline.Onset <= OnsetLength && !(IsPaused && Baseline.EndedAt is null));
+
+    /// <summary>Compares again with the same baseline if there are new samples, until the problem's first minutes have passed.</summary>
+    private ChangeTracker Continue(Finding problem, ClusterState state)
+    {
         var now = state.Probes.TakenAt;
-        var onset = problem.IsFault && tracker is { IsForFault: false } && problem.Age > OnsetLength ? now : now - problem.Age;
-        var baseline = tracker is null || onset - tracker.Baseline.Onset > OnsetLength ? Baseline.Capture(state, onset) : tracker.Baseline;
-        var sampledAt = state.Endpoints.Max(endpoint => endpoint.Probes.Metrics?.SampledAt);
-        var isCurrent = ReferenceEquals(baseline, tracker?.Baseline)
-            && (sampledAt == tracker.SampledAt || now - baseline.Onset > OnsetLength);
-        return new ChangeTracker(baseline, isCurrent ? tracker!.Changes : Summarize(baseline, state), sampledAt, problem.IsFault);
+        var hasReturnedOrWorsened = IsPaused || (problem.IsFault && !IsFault);
+        if (hasReturnedOrWorsened)
+        {
+            return (this with { Baseline = Baseline.AddMissingMembers(state), StartedAt = now, IsPaused = false }).Compare(state);
+        }
+
+        return now - StartedAt <= OnsetLength && GetSampledAt(state) != SampledAt ? Compare(state) : this;
     }
 
     /// <summary>
     /// The whole time since the baseline includes a single event, and the last few seconds show the full size of a change.
     /// </summary>
-    private static ChangeSummary Summarize(Baseline baseline, ClusterState state)
+    private ChangeTracker Compare(ClusterState state)
     {
         var members = (
             from endpoint in state.Members
-            let before = baseline.FindPeriod(endpoint.Label)
+            let before = Baseline.FindPeriod(endpoint.Label)
             let signals = endpoint.Probes.Metrics?.Signals ?? SignalHistory.Empty
-            where before is not null && signals.Readings is [.., var latest] && latest.At > baseline.Onset
+            where before is not null && signals.Readings is [.., var latest] && latest.At > Baseline.Onset
             let changes = Baseline.Compare(before, new(before.End, signals.Readings[^1]), signals.Recent)
             select (Name: DisplayFormat.GetShortName(endpoint.Probes, state.View), Changes: changes)).ToList();
         var moved = members.SelectMany(member => member.Changes.Select(change => (member.Name, Change: change)))
@@ -50,12 +115,32 @@ internal sealed record ChangeTracker(Baseline Baseline, ChangeSummary Changes, I
 
         // Every group gets its largest change before any gets its second.
         var shown = moved.GroupBy(signal => signal.Key.Signal.Group).SelectMany(group => group.Take(MaxChangesPerGroup).Index())
-            .OrderBy(entry => entry.Index).Take(MaxChanges).Select(entry => entry.Item).OrderBy(signal => signal.Key.Signal.Group);
-        return new ChangeSummary
+            .OrderBy(entry => entry.Index).Take(MaxChanges).Select(entry => entry.Item).OrderBy(signal => signal.Key.Signal.Group).ToList();
+        return this with
         {
-            Since = baseline.EndedAt,
-            Members = [.. members.Select(member => member.Name)],
-            Changes = [.. shown.Select(signal => Change.Create(signal.First().Change, [.. signal.Select(on => on.Name)], state.View))],
+            Changes = new ChangeSummary
+            {
+                Since = Baseline.EndedAt,
+                Members = [.. members.Select(member => member.Name)],
+                Changes = [.. shown.Select(signal => Change.Create(signal.First().Change, [.. signal.Select(on => on.Name)], state.View))],
+            },
+            Largest = shown.Select(signal => signal.First().Change).Where(MayPointToCause)
+                .MaxBy(change => change.Factor * (change.Signal == Largest ? OvertakeFactor : 1))?.Signal,
+            SampledAt = GetSampledAt(state),
         };
+    }
+
+    /// <summary>
+    /// Identifies a problem when it returns. Slow and timed-out requests are all one problem, because the diagnosis of a stall depends on
+    /// which probes it happens to hit.
+    /// </summary>
+    private readonly record struct ProblemKey(string? Cause, string? Endpoint, bool AffectsClients)
+    {
+        public static ProblemKey Slowness => new(null, null, AffectsClients: true);
+
+        public static ProblemKey Create(Finding problem) =>
+            problem is { IsSlowness: false, Cause: { Symptom: not SymptomKind.Failure } cause }
+                ? new(cause.Name, problem.Endpoint, problem.IsFault)
+                : Slowness with { AffectsClients = problem.IsFault || problem.IsNotice };
     }
 }

@@ -18,7 +18,7 @@ internal sealed class ClusterWindow
         (HasOutage, OutageChangedAt) = (outages.Count > 0, outageChangedAt);
         (Start, OngoingAfter) = (Instant.Max(outageChangedAt, now - timing.Window), now - timing.Confirmation);
         Members = [.. state.Members.Select(e => MemberWindow.Create(e, this, start: outages.Contains(e.Label) ? now : Start))];
-        Baseline = memory.Changes is { IsForFault: true } kept ? kept.Baseline : Baseline.Capture(state, GetFirstSlowRequest(_ => true));
+        Baseline = memory.Changes?.BaselineOfFault ?? Baseline.Capture(state, GetFirstSlowRequest(_ => true));
     }
 
     public ClusterState State { get; }

@@ -30,7 +30,8 @@ internal sealed record DegradationTracker
         var (now, timing) = (state.Probes.TakenAt, new DegradationTiming(memory.Interval));
         var outages = findings.Where(finding => IsOutage(finding, state)).Select(finding => finding.Endpoint).Distinct().ToList();
         var next = this with { OutageCount = outages.Count, OutageChangedAt = outages.Count != OutageCount ? now : OutageChangedAt };
-        if (Current.Count == 0 && !findings.Exists(finding => MayShowDegradation(finding, outages)) && !HasRecentElection(state, timing))
+        if (Current.Count == 0 && !findings.Exists(finding => MayShowDegradation(finding, outages)) && !HasRecentElection(state, timing)
+            && !state.Members.Any(static member => member.Probes.Metrics?.HasRecurringLongFsyncs == true))
         {
             return (next, findings);
         }
@@ -42,17 +43,17 @@ internal sealed record DegradationTracker
         {
             var attribution = new Attribution(degradation.Evidence, window)
             {
-                EarliestSymptomAt = degradation.Since - timing.EvidenceDelay,
-                IsStale = degradation.IsStale(now, timing),
+                EarliestSymptomAt = degradation.Timeline.Since - timing.EvidenceDelay,
+                IsStale = degradation.Timeline.IsStale,
             };
-            if (degradation.IsActive(now, timing) && !current.Exists(other => other.Explains(degradation.Evidence)))
+            if (degradation.Timeline.IsActive && !current.Exists(other => other.Explains(degradation.Evidence)))
             {
-                (var reported, var root, findings) = Report(degradation, attribution, findings, timing);
+                (var reported, var root, findings) = Report(degradation, attribution, findings);
                 tracked.Add(reported);
                 current.Add(attribution);
                 roots.Add(root);
             }
-            else if (!degradation.IsActive(now, timing) || degradation.LastSeenAt == now)
+            else if (!degradation.Timeline.IsActive || degradation.Timeline.LastSeenAt == now)
             {
                 tracked.Add(degradation); // An explained one gets no quiet period, in which it would outlast its explanation.
             }
@@ -78,31 +79,32 @@ internal sealed record DegradationTracker
     private IEnumerable<TrackedDegradation> Track(List<DegradationEvidence> found, ClusterWindow window, DegradationTiming timing)
     {
         var now = window.State.Probes.TakenAt;
-        var all = Tracked.Where(known => now - known.LastSeenAt <= timing.Retention)
-            .UnionBy(found.Select(evidence => new TrackedDegradation(evidence, evidence.Since, now)), known => known.Evidence.Key)
+        var started = found.Select(evidence => new TrackedDegradation(evidence, new EvidenceTimeline(evidence.Since, now, now, timing)));
+        var all = Tracked.Where(known => now - known.Timeline.LastSeenAt <= timing.Retention)
+            .UnionBy(started, known => known.Evidence.Key)
             .Select(known => known.Update(found.FindAll(evidence => evidence.Key == known.Evidence.Key), window, timing))
             .Where(known => known.Evidence.Finding.Endpoint is not { } label || window.State.FindEndpoint(label) is not null)
             .ToList();
-        return all.Where(known => !all.Exists(other => other.Replaces(known, timing)))
+        return all.Where(known => !all.Exists(other => other.Replaces(known)))
             .OrderByDescending(known => known.Evidence.HasKnownCause)
-            .ThenByDescending(known => known.IsEstablished(timing))
+            .ThenByDescending(known => known.Timeline.IsEstablished)
             .ThenBy(known => known.Evidence.Position);
     }
 
     /// <summary>Returns the degradation with its impact, its finding, and the other findings with its consequences marked.</summary>
     private static (TrackedDegradation, Finding, List<Finding>) Report(
-        TrackedDegradation degradation, Attribution attribution, List<Finding> findings, DegradationTiming timing)
+        TrackedDegradation degradation, Attribution attribution, List<Finding> findings)
     {
         var state = attribution.Window.State;
         var others = findings.FindAll(finding => !degradation.Evidence.Repeats(finding));
         var consequences = attribution.FindConsequences(others.FindAll(finding => finding.CausedBy is null));
         var hasFault = consequences.Concat(findings.Except(others)).Any(finding => finding.IsFault);
-        if ((hasFault || degradation.IsCertain(state.Probes.TakenAt, timing)) && attribution.Impact is not Impact.None and var impact)
+        if ((hasFault || degradation.IsCertain) && attribution.Impact is not Impact.None and var impact)
         {
             degradation = degradation with { LastImpact = (impact, state.Probes.TakenAt) };
         }
 
-        var root = degradation.CreateFinding(consequences, state, timing);
+        var root = degradation.CreateFinding(consequences, state);
         return (degradation, root, others.ConvertAll(other => consequences.Contains(other) ? other with { CausedBy = root } : other));
     }
 }

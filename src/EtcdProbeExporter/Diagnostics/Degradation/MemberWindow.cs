@@ -45,6 +45,9 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
     /// </summary>
     public bool HasSlowLocalRequests { get; private init; }
 
+    /// <summary>The duration of the slowest serializable read in the window, or zero if there was none.</summary>
+    public TimeSpan SlowestLocalRead { get; private init; }
+
     /// <param name="start">The time from which slow requests count.</param>
     public static MemberWindow Create(EndpointHealth endpoint, ClusterWindow window, Instant start)
     {
@@ -65,6 +68,7 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
             SerializableRead = GetMedian(localGets.TakeLast(3)),
             FastestRead = GetFastest(localGets.TakeLast(2)),
             HasSlowLocalRequests = slowLocal > 0 && 4 * slowLocal >= slow.Count,
+            SlowestLocalRead = localGets.Where(get => get.SentAt >= window.Start).Select(get => get.Duration).DefaultIfEmpty().Max(),
         };
 
         static TimeSpan? GetFastest(IEnumerable<ProbeResult> results) => results.Where(r => r.Succeeded).Min(r => (TimeSpan?)r.Duration);

@@ -126,7 +126,7 @@ public sealed class DegradationCauseTests
 
     [Theory]
     [InlineData("Txn requests", 2000, 0, "Txn requests 0/s → 2000/s")]
-    [InlineData("Range requests", 5, 80e6, "bytes to clients 0 B/s → 80 MB/s, Range requests 0/s → 5/s")]
+    [InlineData("Range requests", 5, 80e6, "bytes to clients 0 B/s → 80 MB/s, Range requests 0.4/s → 5/s")]
     public void Client_load_names_the_kind_of_request_that_grew(string signal, double rate, double sentBytes, string growth)
     {
         var busy = new SimulatedMember(0.4, 0.3, 0.3) { Metrics = Normal with { MeanGcPause = Seconds(0.03) } }
@@ -158,13 +158,51 @@ public sealed class DegradationCauseTests
     [InlineData(0, "6 in 1 min")]
     public void Repeated_elections_show_their_rate_and_the_round_trip_time(int counted, string rate)
     {
-        var member = Healthy with { Metrics = WithPeers((1, 0.09)) with { LeaderChanges = counted } };
+        var member = Healthy with { Metrics = WithPeers((1, 0.09), (2, 0.09), (3, 0.09)) with { LeaderChanges = counted } };
         _cluster.HoldsElections = true;
 
         var (cause, blamed, summary) = Diagnose(Healthy with { Metrics = Normal with { LeaderChanges = counted } }, member, member);
 
         (cause, blamed).Should().Be(("repeated_elections", ""));
         summary.Should().Mention(rate, "90 ms");
+    }
+
+    [Fact]
+    public void Repeated_elections_name_the_member_that_all_slow_links_have_in_common()
+    {
+        var peer = Healthy with { Metrics = WithPeers((3, 0.6)) };
+        _cluster.HoldsElections = true;
+
+        _cluster.Run(30, peer, peer, Healthy)[^1].FirstStep!.Text.Should().Mention("network", "node m3");
+    }
+
+    [Theory]
+    [InlineData(0.001, "cpu_starvation")]
+    [InlineData(0.12, "slow")]
+    public void Slow_metrics_show_a_lack_of_CPU_only_if_the_network_to_the_member_is_fast(double handshake, string cause)
+    {
+        var response = Seconds(0.153);
+        var metrics = Normal with { ResponseTime = response, LatestResponseTime = response, NetworkDelay = Seconds(handshake) };
+
+        Diagnose(new(0.4, 0.3) { Metrics = metrics }, new(0.4), new(0.4)).Cause.Should().Be(cause);
+    }
+
+    [Fact]
+    public void Slow_reads_of_the_leader_do_not_point_to_a_peer_link()
+    {
+        _cluster.Run(20, new(0.4, 0.3), Healthy, Healthy);
+
+        _cluster.Run(15, new(0.4), Healthy, Healthy).Should().NotContain(diagnosis => diagnosis.FirstStep!.Cause.Name == "slow_peer_link");
+    }
+
+    [Theory]
+    [InlineData(0.001, "slow_disk")]
+    [InlineData(2, "slow")]
+    public void Rare_long_fsyncs_are_a_slow_disk_unless_local_reads_stall_too(double localRead, string cause)
+    {
+        var metrics = Normal with { WalFsync = Disk((0.001, 5000), (3, 1)), HasRecurringLongFsyncs = true };
+
+        Diagnose(Healthy, new(2, 2, localRead) { Metrics = metrics }, Healthy).Cause.Should().Be(cause);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
 
@@ -52,8 +53,70 @@ public sealed class DegradationStepTests
         var diagnosis = _cluster.Run(30, new(2, 2), new(2, 2), new(2, 2))[^1];
 
         diagnosis.MostUrgent!.Evidence.Should().Mention(Phrases.RuledOut, "disks", "CPU");
-        diagnosis.FirstStep!.Text.Should().Mention(Phrases.CauseNotDetermined, "peer network", "log output", "m1")
+        diagnosis.FirstStep!.Text.Should().Mention(Phrases.CauseNotDetermined, "log output", "m1", "peer network")
             .And.NotContainAny("disk", "CPU");
+    }
+
+    [Fact]
+    public void Undetermined_step_starts_from_the_signal_that_rose_most()
+    {
+        var member = new SimulatedMember(2, 2).With("CPU used", 0.2).With("slow watchers", 30).With("pending proposals", 5000);
+
+        GetStep(member, new(2, 2), new(2, 2)).Should()
+            .StartWith("Cause not determined. The largest change is in slow watchers. Find the client that reads its watches too slowly");
+    }
+
+    [Fact]
+    public void Undetermined_step_keeps_its_signal_while_another_is_only_somewhat_larger()
+    {
+        var member = new SimulatedMember(2, 2).With("slow watchers", 2);
+        _cluster.Run(30, member, new(2, 2), new(2, 2));
+
+        GetStep(member.With("open files", 300), new(2, 2), new(2, 2)).Should().Contain("largest change is in slow watchers");
+        GetStep(member.With("open files", 900), new(2, 2), new(2, 2)).Should().Contain("largest change is in open files");
+    }
+
+    [Fact]
+    public void Undetermined_step_addresses_client_load_that_grew_before_the_first_sample()
+    {
+        var cluster = new SimulatedCluster([.. Enumerable.Repeat(new SimulatedMember(2, 2).With("Watch requests", 50), 3)]);
+
+        cluster.Run(10, [.. Enumerable.Repeat(new SimulatedMember(2, 2).With("Watch requests", 50), 3)])[^1].FirstStep!.Text.Should()
+            .Contain("Find the client that sends the additional Watch requests");
+    }
+
+    [Fact]
+    public void Undetermined_step_does_not_start_from_memory_that_fell()
+    {
+        var loaded = Healthy.With("memory", 900e6);
+        var member = new SimulatedMember(2, 2).With("memory", 200e6);
+
+        new SimulatedCluster(loaded, loaded, loaded).Run(30, member, member, member)[^1].FirstStep!.Text.Should()
+            .StartWith("Cause not determined. Read the log output");
+    }
+
+    [Theory]
+    [InlineData(3_006_005, 0.4, false)]
+    [InlineData(3_006_006, 0.4, true)]
+    [InlineData(3_005_021, 0.4, true)]
+    [InlineData(3_005_021, 0, false)]
+    public void Request_counters_rule_out_a_surge_only_if_they_are_complete(double version, double ranges, bool isRuledOut)
+    {
+        var healthy = Healthy.With("version", version).With("Range requests", ranges);
+        var slow = new SimulatedMember(2, 2).With("version", version).With("Range requests", ranges);
+
+        var evidence = new SimulatedCluster(healthy, healthy, healthy).Run(30, slow, slow, slow)[^1].MostUrgent!.Evidence;
+
+        evidence.Should().Contain(Phrases.RuledOut);
+        evidence.Contains("surge in client requests", StringComparison.Ordinal).Should().Be(isRuledOut);
+    }
+
+    [Fact]
+    public void Disk_with_a_long_fsync_earlier_in_the_window_is_not_ruled_out()
+    {
+        var member = new SimulatedMember(2, 2) { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 5000), (2, 1)) } };
+
+        _cluster.Run(30, member, new(2, 2), new(2, 2))[^1].MostUrgent!.Evidence.Should().Contain(Phrases.RuledOut).And.NotContain("disks");
     }
 
     [Fact]
@@ -85,6 +148,31 @@ public sealed class DegradationStepTests
         _cluster.Run(15, Healthy, SlowDisk, Healthy);
 
         _cluster.Incident.Sentence.Should().Mention("through m2", "failed").And.NotContain(Phrases.HaveFailed);
+    }
+
+    [Fact]
+    public void Headline_omits_a_past_failure_of_another_member()
+    {
+        _cluster.Run(30, SlowDisk, new(2), new(2));
+        _cluster.Run(5, SlowDisk, new(5), new(2));
+
+        _cluster.Run(15, SlowDisk, new(2), new(2));
+
+        _cluster.Incident!.Cost.Endpoints.Should().ContainSingle().Which.Member.Should().Be("m2");
+        _cluster.Incident.Sentence.Should().Contain("m1").And.NotContain("m2");
+    }
+
+    [Theory]
+    [InlineData("default", "Member default is")]
+    [InlineData("prod", "Member prod is")]
+    [InlineData("m2", "m2 is")]
+    public void Headline_says_that_it_is_about_a_member_if_the_name_does_not(string name, string start)
+    {
+        _cluster.Run(10, Healthy, Down, Healthy);
+
+        var incident = _cluster.Incident! with { Faults = [.. _cluster.Incident.Faults.Select(fault => fault with { Member = name })] };
+
+        incident.Sentence.Should().StartWith(start);
     }
 
     [Fact]

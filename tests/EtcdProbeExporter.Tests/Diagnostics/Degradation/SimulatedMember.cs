@@ -24,8 +24,9 @@ internal sealed record SimulatedMember(double Put = 0.002, double Get = 0.001, d
 
     public MemberMetricsError? MetricsError { get; init; }
 
-    /// <summary>The rates or levels of signals, by name. The others are zero.</summary>
-    private ImmutableDictionary<string, double> SignalValues { get; init; } = ImmutableDictionary<string, double>.Empty;
+    /// <summary>The rates or levels of signals, by name. The others are zero, except for the probes' own reads.</summary>
+    private ImmutableDictionary<string, double> SignalValues { get; init; } =
+        ImmutableDictionary<string, double>.Empty.Add("Range requests", 0.4);
 
     public SimulatedMember With(string signal, double value) =>
         this with { SignalValues = SignalValues.SetItem(Signals.All.Single(known => known.Name == signal).Name, value) };

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.StatusPage;
@@ -68,6 +69,29 @@ public sealed class WhatChangedTests
         _cluster.Run(900, Busy, member, Busy);
 
         GetTexts(Busy, member.With(Bytes, 2e6) with { Put = 0.3 }, Busy).Should().ContainSingle();
+    }
+
+    [Fact]
+    public void Problem_that_returns_is_compared_with_the_time_before_its_first_occurrence()
+    {
+        var loaded = Busy.With(Bytes, 1.3e6);
+        for (var i = 0; i < 3; i++)
+        {
+            _cluster.Run(10, loaded with { Put = 2, State = EndpointState.Slow }, Busy, Busy)[^1].Changes!.Changes.Should()
+                .ContainSingle().Which.Before.Should().Be(37e3);
+            _cluster.Run(140, loaded, Busy, Busy)[^1].Changes.Should().BeNull("there is no problem");
+        }
+    }
+
+    [Fact]
+    public void Fault_that_follows_a_long_notice_is_compared_again()
+    {
+        var trend = SlowRequestTrend.None with { Rise = new(At(1060), At(1070), UsualPerMinute: 0) { IsLasting = true } };
+        var noticed = Busy with { Metrics = Busy.Metrics with { SlowRequestTrend = trend, SlowRequestsPerMinute = 30 } };
+        _cluster.Run(900, noticed, Busy, Busy)[^1].Should().Match<Diagnosis>(d => d.IsHealthy && !d.IsAllClear && d.Changes != null);
+
+        GetTexts(noticed.With(Bytes, 2e6) with { Put = 2, State = EndpointState.Slow }, Busy, Busy).Should()
+            .ContainSingle().Which.Should().StartWith(Bytes);
     }
 
     [Fact]

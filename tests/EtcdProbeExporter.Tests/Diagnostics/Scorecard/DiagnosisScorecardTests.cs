@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 public sealed class DiagnosisScorecardTests
 {
     private static readonly Dictionary<string, ScorecardRow> Rows =
-        RoutineRows.All.Concat(FaultRows.All).Concat(CombinedRows.All).ToDictionary(row => row.Scenario);
+        RoutineRows.All.Concat(FaultRows.All).Concat(IntermittentRows.All).Concat(CombinedRows.All).ToDictionary(row => row.Scenario);
 
     public static TheoryData<string> Scenarios => [.. Rows.Keys];
 

@@ -41,6 +41,11 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
         "the first step addresses the cause of the incident",
         e => e.Diagnosis.MostUrgent is not { IsFault: true } || e.Format(e.Report.Incident!.Cause) == e.Step);
 
+    /// <summary>While a resource is blamed for a fault, the comparison never says that no signal moved.</summary>
+    public static Expectation BlameAgreesWithChanges { get; } = Always(
+        "a signal has moved",
+        e => e.Diagnosis is not { MostUrgentFault.Cause.IsDegradation: true, Changes: { Members.Count: > 0, Changes.Count: 0 } });
+
     public static Expectation IsHealthy(double from) => Always("the cluster is healthy", e => e.Diagnosis.IsHealthy, from);
 
     /// <summary>The first step is the given one from the given time until the end of the recording.</summary>

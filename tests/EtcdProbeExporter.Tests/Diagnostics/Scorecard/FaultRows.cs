@@ -38,7 +38,7 @@ internal static class FaultRows
         Degraded("degraded-by-cpu-starvation", "cpu_starvation m2", by: 30),
         Degraded("degraded-by-read-load", "client_load m2", by: 15, ShowsChange(@"Range requests .* \(m2\)", by: 20)),
         Degraded("degraded-by-write-load", "client_load m2", by: 15),
-        Degraded("degraded-by-repeated-elections", "repeated_elections", by: 15),
+        Degraded("degraded-by-repeated-elections", "repeated_elections", by: 15, NeverSays("on the links of")),
         new("degraded-by-open-files", Advises("open_files_high m2", by: 65)),
         new("open-files-nearly-exhausted", Advises("open_files_high m0", by: 15)),
     ];
@@ -127,7 +127,7 @@ internal static class FaultRows
         Always($"the step says '{text}'", e => Regex.IsMatch(e.Diagnosis.FirstStep?.Text ?? "", text), by);
 
     private static ScorecardRow Degraded(string scenario, string step, int by, params Expectation[] others) =>
-        new(scenario, [Advises(step, by), .. others]) { Degradation = step };
+        new(scenario, [Advises(step, by), BlameAgreesWithChanges, .. others]) { Degradation = step };
 
     private static ScorecardRow Outage(string scenario, string step, int by, params Expectation[] others) =>
         new(scenario, [Advises(step, by), HasFinding(step, by), HasIncident(step), .. others]);

@@ -5,7 +5,12 @@ namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 /// <summary>Normal operations. A member that is out of service is reported while it is, and no resource is ever blamed.</summary>
 internal static class RoutineRows
 {
-    public static IReadOnlyList<ScorecardRow> All { get; } =
+    /// <summary>A routine operation causes at most one burst of slow requests. A distant leader causes them all the time.</summary>
+    public static IEnumerable<ScorecardRow> All => Rows.Select(row => row.Scenario.Contains("distant") || row.Scenario.Contains("stretched")
+        ? row
+        : row with { Expectations = [.. row.Expectations, NeverSays(IntermittentRows.SlowRequests)] });
+
+    private static ScorecardRow[] Rows =>
     [
         new("cluster-just-started", NeverWarns, OpensNoIncident),
         new("api-server-relists", NeverWarns, OpensNoIncident),

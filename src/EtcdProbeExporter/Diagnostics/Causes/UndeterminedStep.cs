@@ -1,0 +1,51 @@
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>Writes the step for a problem whose cause is not determined. It is a metric label, so it contains no figures.</summary>
+internal static class UndeterminedStep
+{
+    private const string Opening = "Cause not determined.";
+    private const string LogHints = "slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests";
+    private const string LogHintsWithoutPeers = "slow fdatasync points to its disk, and slow applies to expensive requests";
+
+    /// <summary>Returns the template, or null if the cause's own step applies.</summary>
+    /// <param name="largestChange">The signal that rose most when the problem began, or null.</param>
+    public static string? Find(Finding finding, ClusterState state, Signal? largestChange)
+    {
+        var isAlone = state.View.MemberList is [_];
+        if (!EndpointCauses.IsUndeterminedSlowness(finding.Cause!))
+        {
+            return isAlone && finding.Cause!.StepAssumesPeers ? $"{Opening} Read the member's log output: {LogHintsWithoutPeers}." : null;
+        }
+
+        var checks = DescribeChecks(finding, isAlone);
+
+        // For a slow network path, the probes are better evidence than a change on the members.
+        var lead = finding.Cause == EndpointCauses.SlowClientNetwork ? null : largestChange ?? finding.GrownWork;
+        var step = lead is null
+            ? $"{char.ToUpperInvariant(checks[0])}{checks[1..]}."
+            : $"The largest change is in {lead.Name}. {lead.Check} Then {checks}.";
+        var load = finding.GrownWork is { } work && work != lead ? $" Client traffic has also grown. {work.Check}" : "";
+        var hint = state.FindEndpoint(finding.Endpoint)?.Probes.MetricsError is { IsTimeout: false }
+            ? " The exporter cannot read the member's metrics, which may show the cause. Set metrics_url to their address."
+            : "";
+        return $"{Opening} {step}{load}{hint}";
+    }
+
+    /// <summary>Begins with the network path if the probes point to it, and otherwise with the log, which favors no resource.</summary>
+    private static string DescribeChecks(Finding finding, bool isAlone)
+    {
+        const string Log = "read the log output of member {member}";
+        var isPathSlow = finding.Cause == EndpointCauses.SlowClientNetwork;
+        return (isPathSlow, finding.NotRuledOut) switch
+        {
+            (true, null) => "check the network path to {endpoint} and the CPU load of node {node}: requests that need no disk are slow too",
+            (true, { } others) => $"check {DisplayFormat.JoinNames(["the network path to {endpoint}", .. others])}, and {Log}",
+            (false, null) => $"{Log} on node {{node}}: {(isAlone ? LogHintsWithoutPeers : LogHints)}",
+            (false, []) => $"{Log} for slow applies",
+            (false, { } others) => $"{Log} for slow applies, and check {DisplayFormat.JoinNames(others)}",
+        };
+    }
+}
