@@ -30,8 +30,11 @@ public sealed class EndpointIndependenceTests
         using var stop = new CancellationTokenSource();
         var probing = prober.RunAsync(stop.Token);
 
-        while (GetEvents<ProbeEvent.Skipped>(hung).Count < 10)
+        // The warm-up uses real connections, so either endpoint may begin its schedule later, and with a connection that has timed out.
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (GetEvents<ProbeEvent.Skipped>(hung).Count < 10 || GetResultsSinceFirstSuccess(healthy).Count < 50)
         {
+            deadline.Token.ThrowIfCancellationRequested();
             _time.Advance(TimeSpan.FromMilliseconds(100));
             await Task.Yield();
             await Condition.EventuallyAsync(
@@ -40,10 +43,13 @@ public sealed class EndpointIndependenceTests
         }
 
         GetEvents<ProbeEvent.Skipped>(healthy).Should().BeEmpty();
-        GetEvents<ProbeEvent.Finished>(healthy).Should().HaveCountGreaterThan(10).And.OnlyContain(e => e.Result.Succeeded);
+        GetResultsSinceFirstSuccess(healthy).Should().OnlyContain(result => result.Succeeded);
         await stop.CancelAsync();
         await probing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The probes end only by cancellation.
     }
+
+    private List<ProbeResult> GetResultsSinceFirstSuccess(FakeEtcdMember member) =>
+        [.. GetEvents<ProbeEvent.Finished>(member).Select(e => e.Result).SkipWhile(result => !result.Succeeded)];
 
     private List<T> GetEvents<T>(FakeEtcdMember member) =>
         [.. _observer.Events.Where(e => e.Endpoint == member.Address).Select(e => e.Event).OfType<T>()];
