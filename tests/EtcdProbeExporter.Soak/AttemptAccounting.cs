@@ -36,7 +36,8 @@ internal static class AttemptAccounting
         return (imbalances.Count,
         [
             .. imbalances.Where(o => o.Value != 0).Select(o => $"{o.Key}: {o.Value:+0;-0} attempts not counted as success or failure"),
-            .. imbalances.Keys.Where(k => !advanced.Contains(k) && !(IsDeadCluster(k) && k.EndsWith(" watch", StringComparison.Ordinal)))
+            // A cluster that has never responded has no write to watch and no lease to renew.
+            .. imbalances.Keys.Where(k => !advanced.Contains(k) && !(IsDeadCluster(k) && k.Split(' ')[^1] is "watch" or "lease"))
                 .Select(k => $"{k}: no attempt for nine seconds"),
         ]);
     }
