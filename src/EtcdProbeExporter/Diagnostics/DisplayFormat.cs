@@ -72,7 +72,7 @@ internal static class DisplayFormat
         _ => value < 10 ? $"{value:0.#}" : $"{value:0}",
     } + (signal is { Kind: SignalKind.Rate, Unit: not SignalUnit.Cores } ? "/s" : "");
 
-    /// <summary>Formats a member at the start of a sentence. The name default, or that of the cluster, needs a noun.</summary>
+    /// <summary>Formats a member at the start of a sentence, so that no headline reads "default: default is down".</summary>
     public static string FormatSubject(string member, string cluster) =>
         member == "default" || member == cluster ? $"Member {member}" : member;
 

@@ -49,7 +49,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var (member, node) = endpoint is null ? ("", "")
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
-        var template = denial is { } reason ? DescribeDeniedStep(cause, reason)
+        var template = denial is { } reason ? DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_])
             : finding.StepTemplate ?? UndeterminedStep.Find(finding, state, largestChange) ?? cause.StepTemplate;
         var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
@@ -99,7 +99,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that
     /// member is stopped, and moving its clients helps as long as the rest of the cluster works.
     /// </summary>
-    private static string DescribeDeniedStep(Cause cause, GateDenial denial)
+    private static string DescribeDeniedStep(Cause cause, GateDenial denial, bool hasPeers)
     {
         if (cause.StartsMember)
         {
@@ -109,15 +109,16 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
         var canMoveClients = cause.Action == RemediationAction.Stop
             && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember or GateDenial.DataAtRisk;
-        return $"{GetInvestigation(cause)} {DescribeDenial(denial)}"
+        return $"{GetInvestigation(cause, hasPeers)} {DescribeDenial(denial)}"
             + (canMoveClients ? " If a Kubernetes API server uses only this member, take it out of its load balancer." : "");
     }
 
-    private static string GetInvestigation(Cause cause) => cause.Action switch
+    private static string GetInvestigation(Cause cause, bool hasPeers) => cause.Action switch
     {
         RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --rev.",
         RemediationAction.Restart => "Check the process state and the log output of member {member} on node {node}.",
-        _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member}.",
+        _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member}"
+            + (hasPeers ? " for peer errors." : "."),
     };
 
     private static string DescribeDenial(GateDenial denial) => denial switch

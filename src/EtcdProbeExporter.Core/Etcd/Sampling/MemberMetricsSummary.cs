@@ -87,7 +87,7 @@ internal sealed record MemberMetricsSummary
     /// <summary>Whether the window has an fsync of over a second.</summary>
     public bool HasLongFsync => WalFsync?.CountAbove(TimeSpan.FromSeconds(1)) > 0;
 
-    /// <summary>Whether it has one that is not the first in the last few minutes, nor part of the same burst.</summary>
+    /// <summary>Whether the window has such an fsync, and a separate one occurred in the last few minutes.</summary>
     public bool HasRecurringLongFsyncs { get; init; }
 
     public long? LeaderChanges { get; init; }

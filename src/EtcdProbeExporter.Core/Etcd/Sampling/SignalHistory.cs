@@ -16,6 +16,7 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
 
     private static readonly TimeSpan BaselineLength = TimeSpan.FromSeconds(55);
 
+    /// <summary>Events that follow each other more closely than this on average are one burst.</summary>
     private static readonly TimeSpan MinMeanPause = TimeSpan.FromSeconds(10);
 
     /// <summary>The last few seconds, or null if there is only one reading.</summary>

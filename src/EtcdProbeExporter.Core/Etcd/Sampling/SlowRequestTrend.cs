@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Common;
-
 namespace EtcdProbeExporter.Etcd.Sampling;
 
 /// <summary>
@@ -34,11 +32,11 @@ internal sealed record SlowRequestTrend
 
     private TimeSpan Past { get; init; }
 
-    /// <param name="previous">The previous sample of the same process, or null if there is none.</param>
+    /// <param name="previous">The previous sample of the same process, or null after a restart or a long gap.</param>
     /// <param name="summary">The figures that include the new sample.</param>
     public SlowRequestTrend Update(MemberMetricsSample? previous, MemberMetricsSample sample, MemberMetricsSummary summary)
     {
-        // The first sample of a process covers the time since it started.
+        // Without an earlier sample, the counter covers the time since the process started.
         var (added, elapsed) = previous is null
             ? (sample.SlowRequests, sample.Uptime)
             : (sample.SlowRequests - previous.SlowRequests, sample.RequestedAt - previous.RequestedAt);
@@ -70,13 +68,4 @@ internal sealed record SlowRequestTrend
         var rise = Rise ?? new SlowRequestRise(windowStart, now, usual);
         return rate < limit ? null : rise with { UsualPerMinute = usual, IsLasting = windowStart - rise.FirstSeenAt >= MinDuration };
     }
-}
-
-/// <summary>A time in which a member has had far more slow requests than usual.</summary>
-/// <param name="Since">The start of the first window that showed the rise.</param>
-/// <param name="FirstSeenAt">The end of that window.</param>
-internal sealed record SlowRequestRise(Instant Since, Instant FirstSeenAt, double UsualPerMinute)
-{
-    /// <summary>Whether the slow requests have kept coming for longer than one burst would.</summary>
-    public bool IsLasting { get; init; }
 }

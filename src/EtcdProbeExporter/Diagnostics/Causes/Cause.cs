@@ -87,7 +87,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// </summary>
     public bool IsAboutData { get; init; }
 
-    /// <summary>Whether the step only tells several members or their links apart, so that a cluster of one needs another.</summary>
+    /// <summary>Whether the step mentions other members or the peer network. A single-member cluster gets a different step.</summary>
     public bool StepAssumesPeers { get; init; }
 
     /// <summary>Whether the step starts a member, either as its action or after it.</summary>

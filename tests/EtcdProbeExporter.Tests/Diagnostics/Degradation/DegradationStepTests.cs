@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
@@ -173,6 +175,14 @@ public sealed class DegradationStepTests
         var incident = _cluster.Incident! with { Faults = [.. _cluster.Incident.Faults.Select(fault => fault with { Member = name })] };
 
         incident.Sentence.Should().StartWith(start);
+    }
+
+    [Fact]
+    public void Unconfirmed_disk_stall_still_points_to_peer_errors()
+    {
+        var finding = Finding.CreateFault(EndpointCauses.DiskStalled, "m2:2379", "m2 cannot write its WAL");
+
+        FirstStep.FromFinding(finding, _cluster.Run(5, Healthy, Healthy, Healthy)[0].State)!.Text.Should().Mention("disk", "peer errors");
     }
 
     [Fact]
