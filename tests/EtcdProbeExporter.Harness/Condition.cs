@@ -24,7 +24,8 @@ internal static class Condition
 
             if (stopwatch.Elapsed > timeout)
             {
-                throw new TimeoutException($"Condition not met within {timeout.TotalSeconds} s: {description}. Last value: {value}");
+                var last = value is IEnumerable<object> items ? $"[{string.Join(", ", items)}]" : $"{value}";
+                throw new TimeoutException($"Condition not met within {timeout.TotalSeconds} s: {description}. Last value: {last}");
             }
 
             await Task.Delay(PollInterval);

@@ -19,10 +19,11 @@ public sealed class SlowLoginTests
     public async Task Exporter_reports_its_own_login_on_an_idle_member_with_an_expensive_password_hash()
     {
         // On etcd 3.4, the member hashes a new password while it applies the request, which times out after 5s plus two election timeouts.
-        await using var etcd = await StartAsync(1, "--bcrypt-cost", "14", "--election-timeout", "4000");
+        // The token expires between the probes. A fast machine completes a single login before enough probes have failed.
+        await using var etcd = await StartAsync(1, "--bcrypt-cost", "14", "--election-timeout", "4000", "--auth-token-ttl", "1");
         await LoginLoad.EnableAuthAsync(etcd);
 
-        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", etcd.Endpoints, "--probe.timeout", "400ms", .. Login]);
+        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", etcd.Endpoints, "--probe.timeout", "100ms", .. Login]);
 
         await WaitForLoginFindingAsync(exporter);
     }

@@ -80,6 +80,9 @@ public sealed class RunbookCommandTests
                 ("127.0.0.1:9093", alertmanagerAddress), ("/var/log/pods", shell.WorkingDirectory),
                 (":2379 )", $":{etcd.Members[0].ClientPort} )"), (":2380 ", $":{etcd.Members[0].PeerPort} "),
                 ("/var/log/kubernetes/audit", shell.WorkingDirectory),
+
+                // Other tests' members run on this host too, and may exit at any time.
+                ("pid=,args= |", $"pid=,args= | grep -F {etcd.DataDirectory} |"),
             ];
             var script = examples.Aggregate(
                 command.Setup + command.Text, (text, pair) => text.Replace(pair.Example, pair.Value, StringComparison.Ordinal));
