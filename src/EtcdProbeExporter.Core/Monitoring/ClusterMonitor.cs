@@ -140,7 +140,15 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         }
 
         _clusterProbes.ForEach(probe => probe.StartFollowUps(_loops, state));
-        await Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
+        var discovery = Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery");
+        await discovery.RunAsync(_ => DiscoverAsync(state), cancellationToken);
+        discovery.Run(() =>
+        {
+            foreach (var address in GetDueCandidates(state))
+            {
+                _loops.AddOnce(discovery, token => CheckCandidateAsync(address, token));
+            }
+        });
 
         // The member metrics should have arrived by the time of the recheck.
         if (_evaluator.NeedsStatusRefresh || due.Any(sample => sample.IsForStall))
@@ -227,5 +235,18 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         }
 
         return changes.Added;
+    }
+
+    /// <inheritdoc cref="MemberDiscovery.GetDueCandidates"/>
+    public IReadOnlyList<EndpointAddress> GetDueCandidates(ClusterState state) =>
+        _discovery?.GetDueCandidates(state.View, state.Probes.Endpoints) ?? [];
+
+    /// <summary>Requests the status at an address that is not an endpoint yet. The request counts toward no metric or state.</summary>
+    public async Task CheckCandidateAsync(EndpointAddress address, CancellationToken cancellationToken)
+    {
+        using var candidate = new RotatingConnection(address, Cluster, onConnectAttempt: _ => { });
+        using var connection = candidate.Acquire();
+        var status = await connection.Client.StatusAsync(Cluster.Probe.Timeout, cancellationToken);
+        _discovery?.OnCandidateChecked(address, hasResponded: !ProbeResult.From(status, r => r.Header).Failure.IsUnresponsive());
     }
 }

@@ -70,10 +70,6 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
             {
                 Log.DuplicateEndpointRemoved(_discoveryLogger, address.Label, cluster);
             }
-            else if (changes.AreUnreachable)
-            {
-                Log.UnreachableEndpointRemoved(_discoveryLogger, address.Label, cluster);
-            }
             else
             {
                 Log.EndpointRemoved(_discoveryLogger, address.Label, cluster);
@@ -160,9 +156,6 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
 
         [LoggerMessage(120, LogLevel.Information, "endpoint removed; a configured endpoint points to the same member")]
         public static partial void DuplicateEndpointRemoved(ILogger logger, string endpoint, string cluster);
-
-        [LoggerMessage(126, LogLevel.Information, "endpoint removed; its member is reachable only through the load balancer")]
-        public static partial void UnreachableEndpointRemoved(ILogger logger, string endpoint, string cluster);
 
         [LoggerMessage(121, LogLevel.Warning, "discovery limit reached; some members are not probed")]
         public static partial void DiscoveryLimitReached(ILogger logger, string cluster, int most, int left);

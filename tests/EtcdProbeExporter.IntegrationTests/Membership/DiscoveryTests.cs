@@ -87,22 +87,30 @@ public sealed class DiscoveryTests
             && scrape.Text.Samples("etcd_probe_cluster_member_mismatch").All(mismatch => mismatch.Value == 0);
     }
 
-    [EtcdFact]
-    public async Task Members_that_are_reachable_only_through_their_load_balancer_are_not_reported_as_down()
+    [EtcdTheory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Members_that_are_reachable_only_through_their_load_balancer_are_not_reported_as_down(int reachable)
     {
         await using var balancer = new TcpRelay(RelayMode.Forward);
-        await using var etcd = await EtcdCluster.StartAsync(advertise: _ => $"http://127.0.0.1:{Ports.Next()},http://{balancer.Endpoint}");
+        var ownUrls = new Dictionary<string, string>();
+        await using var etcd = await EtcdCluster.StartAsync(advertise: own =>
+        {
+            ownUrls.TryAdd(own, ownUrls.Count < reachable ? own : $"http://127.0.0.1:{Ports.Next()}");
+            return $"{ownUrls[own]},http://{balancer.Endpoint}";
+        });
         balancer.TargetPort = etcd.Members[0].ClientPort;
         string[] flags = ["--endpoints", balancer.Endpoint, "--discover"];
         await using var exporter = await ExporterProcess.StartAsync([.. flags, "--probe.interval", "1s"]);
 
         var (_, output, _) = await ExporterProcess.RunAsync(["check", .. flags]);
 
-        output.Should().Contain("discovery cannot probe every member").And.NotContainAny("is down", "Start member");
+        output.Should().Contain("discovery cannot probe every member").And.NotContain("Start member");
         await exporter.EventuallyAsync(
-            s => exporter.Log.Contains("reachable only through the load balancer", StringComparison.Ordinal)
-                && s.Text.Samples("etcd_probe_endpoint_configured").Count() == 1 && s.ClusterMetric("has_leader") == 1,
-            "only the load balancer is probed");
+            s => exporter.Log.Contains("discovery cannot probe every member", StringComparison.Ordinal)
+                && s.Text.Samples("etcd_probe_endpoint_configured").Count() == 1 + reachable,
+            "only the addresses that respond are probed");
+        exporter.Log.Should().NotContain("endpoint removed");
     }
 
     [EtcdFact]

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
@@ -22,11 +23,8 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// </summary>
     public const int MaxDiscoveredEndpoints = 32;
 
-    /// <summary>
-    /// The evaluations until unreachable addresses are tried again, such as the names of pods that had just started. The delay doubles each
-    /// time, because every attempt briefly shows the members as down.
-    /// </summary>
-    public const int FirstRetryDelay = 60;
+    /// <summary>The evaluations between two checks of the <see cref="FindCandidates">candidates</see>.</summary>
+    public const int CandidateCheckPeriod = 10;
 
     private readonly Dictionary<EndpointAddress, int> _missingCounts = [];
     private readonly bool _usesTls = cluster.Endpoints.Any(e => e.IsTls);
@@ -40,9 +38,10 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// <summary>Unix sockets are followed only if a configured endpoint is one, because a path could name any local service.</summary>
     private readonly bool _allowsSockets = cluster.Endpoints.Any(e => e.Socket is not null);
 
-    private List<EndpointAddress> _unreachable = [];
-    private long _retryDelay = FirstRetryDelay;
-    private long _evaluationsUntilRetry;
+    /// <summary>Whether each candidate responded to its latest check. The checks complete on other threads.</summary>
+    private readonly ConcurrentDictionary<EndpointAddress, bool> _hasResponded = [];
+
+    private int _evaluationsUntilCheck;
 
     /// <summary>The number of members in the latest list that are not probed because of <see cref="MaxDiscoveredEndpoints"/>.</summary>
     public int SkippedCount { get; private set; }
@@ -50,17 +49,31 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// <summary>Returns the endpoint changes that the latest member list requires.</summary>
     public DiscoveryChanges Update(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
     {
-        if (view.MemberList is { } members && FindUnreachable(members, probed) is { Count: > 0 } unreachable)
-        {
-            (_unreachable, _evaluationsUntilRetry, _retryDelay) = (unreachable, _retryDelay, 2 * _retryDelay);
-            return new DiscoveryChanges([], unreachable, 0) { AreUnreachable = true };
-        }
-
-        _unreachable = --_evaluationsUntilRetry > 0 ? _unreachable : [];
         var changes = view.MemberList is { } list ? GetChanges(list, probed) : new DiscoveryChanges([], [], 0);
         SkippedCount = changes.SkippedCount;
         return changes;
     }
+
+    /// <summary>Returns the candidates to check in this evaluation. Pass each result to <see cref="OnCandidateChecked"/>.</summary>
+    public IReadOnlyList<EndpointAddress> GetDueCandidates(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
+    {
+        var candidates = view.MemberList is { } list ? FindCandidates(list, probed) : [];
+        foreach (var address in _hasResponded.Keys.Except(candidates))
+        {
+            _hasResponded.TryRemove(address, out _);
+        }
+
+        if (--_evaluationsUntilCheck > 0 || candidates.Count == 0)
+        {
+            _evaluationsUntilCheck = Math.Max(0, _evaluationsUntilCheck);
+            return [];
+        }
+
+        _evaluationsUntilCheck = CandidateCheckPeriod;
+        return [.. candidates.Take(MaxDiscoveredEndpoints)];
+    }
+
+    public void OnCandidateChecked(EndpointAddress address, bool hasResponded) => _hasResponded[address] = hasResponded;
 
     /// <summary>
     /// Returns the endpoints that were discovered under the previous configuration and remain valid under this one. If none of the
@@ -102,23 +115,34 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
             }
         }
 
+        if (_hasResponded.Where(check => !check.Value).Select(check => check.Key.ToString()).Min(StringComparer.Ordinal) is { } url)
+        {
+            return $"a member behind the load balancer does not respond at {url}. "
+                + $"The member is down, its certificate does not cover this URL, or the URL works only inside its network. {Advice}";
+        }
+
         // Without a successful linearizable read, the members may well be down.
-        var silent = _unreachable.Count > 0 ? _unreachable : probed.Any(ServesReads) ? FindNeverResponded(probed) : [];
-        return silent.Count > 0
-            ? $"no advertised client URL has ever responded, such as {silent[0]}. "
+        return probed.Any(ServesReads) && FindNeverResponded(probed) is [var silent, ..]
+            ? $"no advertised client URL has ever responded, such as {silent}. "
                 + $"The members are down, or these URLs work only inside their network. {Advice}, and turn discovery off"
             : null;
     }
 
     /// <summary>
-    /// Returns the members' own addresses if none of them responds, although a load balancer that they advertise serves linearizable reads.
-    /// A quorum is then running, so reporting the members as down would be wrong.
+    /// Returns the own addresses of the unprobed members that advertise a probed load balancer. Such an address may work only inside the
+    /// members' network. It becomes an endpoint only after it has responded, or a running member would be reported as down.
     /// </summary>
-    private static List<EndpointAddress> FindUnreachable(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed) =>
-        probed.Any(p => ServesReads(p) && SharedAddresses.IsLoadBalancer(p.Address, list))
-        && FindNeverResponded(probed) is var silent && silent.Count == list.Count
-            ? silent
-            : [];
+    private List<EndpointAddress> FindCandidates(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
+    {
+        var shared = FindSharedAuthorities(list);
+        var balancers = probed.Where(p => SharedAddresses.IsLoadBalancer(p.Address, list)).ToList();
+        return
+        [
+            .. FindUnprobed(list, probed, shared)
+                .Where(m => FindLoadBalancer(m, list, shared) is not null || balancers.Exists(balancer => Advertises(m, balancer)))
+                .Select(m => FindOwnAddress(m, shared)).OfType<EndpointAddress>(),
+        ];
+    }
 
     /// <summary>Returns the discovered addresses if none of them has ever responded, and otherwise none.</summary>
     private static List<EndpointAddress> FindNeverResponded(IReadOnlyList<EndpointSnapshot> probed)
@@ -144,9 +168,10 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     {
         var shared = FindSharedAuthorities(list);
         var unprobed = FindUnprobed(list, probed, shared);
+        var unconfirmed = FindCandidates(list, probed).Where(address => !_hasResponded.GetValueOrDefault(address));
         var found = unprobed.Count <= probed.Count(p => IsUnidentified(p, list)) ? []
             : unprobed.SelectMany(m => new[] { FindLoadBalancer(m, list, shared), FindOwnAddress(m, shared) }).OfType<EndpointAddress>()
-                .Except(_unreachable).Where(address => !probed.Any(p => p.Address.Authority == address.Authority)).ToList();
+                .Except(unconfirmed).Where(address => !probed.Any(p => p.Address.Authority == address.Authority)).ToList();
         var capacity = Math.Max(0, MaxDiscoveredEndpoints - probed.Count(p => p.Source == EndpointSource.Discovered));
         var duplicates = probed.Where(p => p.Source == EndpointSource.Discovered && IsDuplicate(p, probed, list))
             .Select(p => p.Address).ToList();
@@ -246,7 +271,4 @@ internal sealed record DiscoveryChanges(IReadOnlyList<EndpointAddress> Added, IR
 {
     /// <summary>The endpoints in <see cref="Removed"/> that are removed because a configured endpoint points to the same member.</summary>
     public IReadOnlyList<EndpointAddress> Duplicates { get; init; } = [];
-
-    /// <summary>Whether the endpoints are removed because only their load balancer can be reached.</summary>
-    public bool AreUnreachable { get; init; }
 }

@@ -49,15 +49,13 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
         var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
             .RunAsync(monitor.GetProbe<BackupProbe>().CheckAsync, cancellationToken);
         await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _round.RunAsync(onEndpointCompleted, cancellationToken));
-        if (await monitor.DiscoverAsync(monitor.Evaluate()) is { Count: > 0 } discovered)
+        var state = monitor.Evaluate();
+        await Task.WhenAll(monitor.GetDueCandidates(state).Select(address => monitor.CheckCandidateAsync(address, cancellationToken)));
+        if (await monitor.DiscoverAsync(state) is { Count: > 0 } discovered)
         {
             await SampleAndProbeAsync(
                 [.. monitor.Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
                 () => Task.WhenAll(discovered.Select(e => _round.RunOnEndpointAsync(e, onEndpointCompleted, cancellationToken))));
-            if (monitor.Evaluate() is { DiscoveryProblem: not null } state)
-            {
-                await monitor.DiscoverAsync(state); // This removes the addresses that work only behind the load balancer.
-            }
         }
 
         await backupTask;

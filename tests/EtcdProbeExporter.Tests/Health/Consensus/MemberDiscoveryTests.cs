@@ -212,11 +212,38 @@ public sealed class MemberDiscoveryTests
         _probed[0] = Probed("http://etcd:2379", EndpointSource.Configured, member: 1) with { Kind = kind };
         var list = Advertise("http://etcd:2379", "http://mN:2379");
 
-        Update(CreateDiscovery(), list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
+        Update(CheckCandidates(list), list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
 
         _probed.AddRange(list.Select(m => Probed(m.ClientUrls[1], EndpointSource.Discovered, m.Id)));
         Update(CreateDiscovery(), list).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
     }
+
+    [Fact]
+    public void Member_behind_an_advertised_Service_is_added_only_after_its_own_address_has_responded()
+    {
+        _probed[0] = Probed("http://etcd:2379", EndpointSource.Configured, member: 1);
+        List<ClusterMember> list = [.. Advertise("http://mN:2379", "http://etcd:2379"), new(4, "", [], true)];
+        var view = CreateView(list);
+        Update(CreateDiscovery(), list).Added.Should().BeEmpty();
+
+        var discovery = CheckCandidates(list, silentHost: "m2");
+
+        Update(discovery, list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m3:2379");
+        discovery.FindProblem(view, _probed).Should().Mention("http://m2:2379", "--endpoints");
+        _probed.AddRange(list.Where(m => m.Id is 1 or 3).Select(m => Probed(m.ClientUrls[0], EndpointSource.Discovered, m.Id)));
+        Enumerable.Range(0, MemberDiscovery.CandidateCheckPeriod).SelectMany(_ => discovery.GetDueCandidates(view, _probed)).ToList()
+            .Should().Equal(Address("http://m2:2379"));
+
+        discovery.OnCandidateChecked(Address("http://m2:2379"), hasResponded: true);
+
+        Update(discovery, list).Added.Select(a => a.Label).Should().Equal("m2:2379");
+        discovery.FindProblem(view, _probed).Should().BeNull();
+    }
+
+    [Fact]
+    public void Member_that_is_down_is_added_without_a_check_if_its_Service_is_not_probed() =>
+        Update(CreateDiscovery(), Advertise("http://mN:2379", "http://etcd:2379")).Added.Select(a => a.Label).Should()
+            .Equal("m2:2379", "m3:2379");
 
     [Fact]
     public void Member_that_a_gateway_currently_reaches_is_added()
@@ -232,7 +259,7 @@ public sealed class MemberDiscoveryTests
         var list = Advertise("http://etcd:2379", "http://mN:2379");
         _probed[0] = Probed("http://m1:2379", EndpointSource.Configured, member: 1);
 
-        var added = Update(CreateDiscovery(), list).Added;
+        var added = Update(CheckCandidates(list), list).Added;
 
         added.Select(a => a.Label).Should().Equal("etcd:2379", "m2:2379", "m3:2379");
         _probed.AddRange(added.Select((a, i) => Probed(a.ToString(), EndpointSource.Discovered, (ulong)i + 1)));
@@ -293,6 +320,17 @@ public sealed class MemberDiscoveryTests
 
     private static MemberDiscovery CreateDiscovery(string endpoint = "http://m1:2379") =>
         new(new ClusterConfiguration { Name = "a", Endpoints = [Address(endpoint)] });
+
+    private MemberDiscovery CheckCandidates(IReadOnlyList<ClusterMember> list, string? silentHost = null)
+    {
+        var discovery = CreateDiscovery();
+        foreach (var address in discovery.GetDueCandidates(CreateView(list), _probed))
+        {
+            discovery.OnCandidateChecked(address, hasResponded: address.Host != silentHost);
+        }
+
+        return discovery;
+    }
 
     private DiscoveryChanges Update(MemberDiscovery discovery, IReadOnlyList<ClusterMember> list) =>
         discovery.Update(CreateView(list), _probed);
