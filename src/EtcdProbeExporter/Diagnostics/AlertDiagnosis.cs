@@ -21,7 +21,7 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
         }
 
         var isCritical = diagnosis.Findings.Any(finding => finding is { Level: Severity.Critical, IsFault: true });
-        var rank = cause.IsAboutData ? DataRank
+        var rank = problem.IsAboutData ? DataRank
             : cause.IsExporterSide ? 1
             : 2 + (isCritical ? 2 : 0) + (cause.RequiredEvidence.Length > 0 ? 1 : 0);
         var step = problem.IsFault ? diagnosis.FirstStep : problem.Step;

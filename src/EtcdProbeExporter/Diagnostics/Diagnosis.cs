@@ -55,7 +55,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(new CauseContext(e, state, memory, exporterFindings))))
             .Concat(exporterFindings)
             .ToList();
-        var (ages, observed) = memory.Ages.Update(state, found);
+        var (ages, observed) = memory.Ages.Update(state, UnrelatedClusterFindings.Mark(state, found));
         var gate = DisruptionGate.Evaluate(memory, state, observed);
         var (degradation, explained) = memory.Degradation.Update(state, observed, memory);
         var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;

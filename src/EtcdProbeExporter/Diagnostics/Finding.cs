@@ -80,7 +80,10 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     public Cause? ReportedCause => Cause?.IsMatchedByRules != true
         && CausedBy is { Cause.IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) ? root.Cause : Cause;
 
-    public bool IsAboutData => Cause?.IsAboutData == true;
+    /// <summary>Whether the finding results only from a configured address that belongs to an unrelated cluster.</summary>
+    public bool IsFromUnrelatedCluster { get; init; }
+
+    public bool IsAboutData => Cause?.IsAboutData == true && !IsFromUnrelatedCluster;
 
     public bool IsSlowness => Impact is not null || Cause?.Symptom == SymptomKind.Slowness;
 

@@ -13,6 +13,9 @@ namespace EtcdProbeExporter.Diagnostics;
 /// </summary>
 internal static class MisconfigurationFinding
 {
+    /// <summary>An exporter that has just started, and <c>check</c>, cannot know whether the same connection used to work.</summary>
+    private const string NeverConnectedCaveat = ". If etcd's certificates or listeners were just changed, its other clients may fail too";
+
     /// <summary>Replaces the findings that reads and writes fail with one that blames the exporter, if the evidence allows that.</summary>
     public static IReadOnlyList<Finding> Apply(ClusterState state, IReadOnlyList<Finding> findings)
     {
@@ -26,7 +29,8 @@ internal static class MisconfigurationFinding
         var finding = Finding.CreateFault(
             ClusterCauses.ExporterMisconfigured,
             null,
-            $"the exporter's {probes} probes fail because of its own user or configuration, so the cluster is not fully monitored");
+            $"the exporter's {probes} probes fail because of its own user or configuration, so the cluster is not fully monitored"
+            + (GetFailures(failed).All(IsUserRejected) ? "" : NeverConnectedCaveat));
         return
         [
             finding with { StepTemplate = PermissionGrant.FindStepTemplate(failed) ?? EndpointCauses.UserRejected.StepTemplate },

@@ -97,7 +97,7 @@ internal static class IncidentHeadline
         if (cause.IsExporterSide && incident.Faults.Any(f => f.Definition.IsMisconfiguration && (!isOngoing || f.Until is null)))
         {
             return cause.IsMisconfiguration ? [unknown]
-                : [$"The problem {(isOngoing ? "is" : "was")} the exporter's own user or configuration", unknown];
+                : [$"The problem {(isOngoing ? "is" : "was")} likely the exporter's own user or configuration", unknown];
         }
 
         if (cost.NotWritableSeconds is not { } seconds)

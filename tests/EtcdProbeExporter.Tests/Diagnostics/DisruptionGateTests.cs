@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
@@ -72,6 +73,45 @@ public sealed class DisruptionGateTests
         (AlertDiagnosis.Create(diagnosis)!.Rank == 6).Should().Be(!isAdvised);
         StatusWording.LeadWithDataEvidence("m1 is down.", diagnosis).Should()
             .Be(isAdvised ? "m1 is down." : "The cluster violated a consistency guarantee. m1 is down.");
+    }
+
+    [Theory]
+    [InlineData(4, RemediationAction.Start)]
+    [InlineData(3, RemediationAction.Reconfigure)]
+    internal void Foreign_endpoint_holds_back_the_start_of_a_member_only_if_it_may_be_a_member(int number, RemediationAction first)
+    {
+        var members = CreateCluster(Member.Down, Member.Healthy, Member.Healthy).Probes.Endpoints.Take(number - 1);
+        var foreign = TestClusters.CreateEndpoint(number, TestMembers.Status(9, 9) with { ClusterId = 77 });
+        var state = TestClusters.CreateState([.. members, foreign]) with
+        {
+            SplitBrain = SplitBrainStatus.None with { State = SplitBrainState.Confirmed },
+        };
+
+        var diagnosis = DiagnosisSequence.Sustain(state);
+
+        diagnosis.FirstStep!.Action.Should().Be(first);
+        diagnosis.Findings.Any(f => f.Step?.Action == RemediationAction.Start).Should().Be(first == RemediationAction.Start);
+        (AlertDiagnosis.Create(diagnosis)!.Rank == 6).Should().Be(first != RemediationAction.Start);
+    }
+
+    [Fact]
+    public void Foreign_endpoint_does_not_hold_back_the_start_of_a_member_at_an_address_that_it_does_not_advertise()
+    {
+        var members = CreateCluster(Member.Down, Member.Healthy, Member.Healthy).Probes.Endpoints;
+        var unidentified = members[0] with { Address = EndpointAddress.Parse("10.0.0.1:2379", false).Address!, LastMemberId = null };
+        var foreign = TestClusters.CreateEndpoint(4, TestMembers.Status(9, 9) with { ClusterId = 77 });
+
+        Diagnosis.Diagnose(TestClusters.CreateState([unidentified, .. members.Skip(1), foreign])).Findings.Should()
+            .NotContain(finding => finding.IsAboutData);
+    }
+
+    [Fact]
+    public void Corrupt_alarm_with_matching_hashes_does_not_hold_back_the_start_of_a_member()
+    {
+        Finding[] findings = [Finding.CreateFault(EndpointCauses.CorruptAlarmWithMatchingHashes, "m2:2379", "has an alarm")];
+
+        DisruptionGate.Evaluate(DiagnosisMemory.None, CreateCluster(Member.Down, Member.Healthy, Member.Healthy), findings)
+            .IsDataAtRisk.Should().BeFalse();
     }
 
     [Fact]

@@ -48,6 +48,11 @@ public sealed class MisconfigurationFindingTests
     }
 
     [Fact]
+    public void Untrusted_certificate_is_reported_as_possibly_affecting_other_clients() =>
+        DiagnoseFailure(FailureReason.Tls, ConnectionProblem.CertificateUntrusted, e => e with { Kind = null }).Findings
+            .Single(f => f.IsClusterImpact).Summary.Should().Mention("other clients may fail too");
+
+    [Fact]
     public void Expired_server_certificate_outweighs_an_expired_client_certificate()
     {
         var expired = new CertificateValidity(TestClusters.Now.AddYears(-1), TestClusters.Now.AddDays(-1), TestClusters.Now.AddDays(-1));

@@ -106,7 +106,6 @@ internal static partial class EndpointCauses
             PastTense = "had a CORRUPT alarm, although the data of all members matched",
             State = EndpointState.Corrupt,
             StopsWrites = true,
-            IsAboutData = true,
             Condition = static (_, cluster) => cluster.HashComparison is { AllMatch: true, MemberCount: var compared }
                 && compared == cluster.View.Voters?.Count,
         };

@@ -24,6 +24,9 @@ internal sealed record ChangeTracker(Baseline Baseline)
     /// <summary>How long the comparison is updated. Another problem that begins later gets a comparison of its own.</summary>
     private static readonly TimeSpan OnsetLength = TimeSpan.FromMinutes(2);
 
+    /// <summary>An event can be counted this long before the probes show the problem that it causes.</summary>
+    private static readonly TimeSpan DetectionDelay = TimeSpan.FromSeconds(15);
+
     /// <summary>How far back a new baseline can reach, at the sampling interval of a healthy cluster.</summary>
     private static readonly TimeSpan Retention = TimeSpan.FromMinutes(3);
 
@@ -77,6 +80,12 @@ internal sealed record ChangeTracker(Baseline Baseline)
 
     private static Instant? GetSampledAt(ClusterState state) => state.Endpoints.Max(endpoint => endpoint.Probes.Metrics?.SampledAt);
 
+    /// <summary>Returns whether a counted event last occurred before this problem, such as messages dropped during a restart.</summary>
+    private bool EndedEarlier(Signal signal, SignalHistory history) =>
+        signal.Kind is SignalKind.Count or SignalKind.CountAbove
+        && history.Readings.LastOrDefault(reading => reading.At <= StartedAt - DetectionDelay) is { } start
+        && new SignalPeriod(start, history.Readings[^1]).Measure(signal) == 0;
+
     /// <summary>
     /// Returns whether the problem has used the baseline lately, or began soon after the baseline's own. A baseline without earlier samples
     /// is not worth keeping for a problem that follows a pause.
@@ -109,8 +118,8 @@ internal sealed record ChangeTracker(Baseline Baseline)
             let signals = endpoint.Probes.Metrics?.Signals ?? SignalHistory.Empty
             where before is not null && signals.Readings is [.., var latest] && latest.At > Baseline.Onset
             let changes = Baseline.Compare(before, new(before.End, signals.Readings[^1]), signals.Recent)
-            select (Name: DisplayFormat.GetShortName(endpoint.Probes, state.View), Changes: changes)).ToList();
-        var moved = members.SelectMany(member => member.Changes.Select(change => (member.Name, Change: change)))
+            select (Name: DisplayFormat.GetShortName(endpoint.Probes, state.View), Changes: changes, Signals: signals)).ToList();
+        var moved = members.SelectMany(member => member.Changes.Select(change => (member.Name, Change: change, member.Signals)))
             .OrderByDescending(entry => entry.Change.Factor).GroupBy(entry => (entry.Change.Signal, entry.Change.IsRise));
 
         // Every group gets its largest change before any gets its second.
@@ -124,7 +133,8 @@ internal sealed record ChangeTracker(Baseline Baseline)
                 Members = [.. members.Select(member => member.Name)],
                 Changes = [.. shown.Select(signal => Change.Create(signal.First().Change, [.. signal.Select(on => on.Name)], state.View))],
             },
-            Largest = shown.Select(signal => signal.First().Change).Where(MayPointToCause)
+            Largest = shown.SelectMany(signal => signal.Where(on => !EndedEarlier(on.Change.Signal, on.Signals)).Take(1))
+                .Select(on => on.Change).Where(MayPointToCause)
                 .MaxBy(change => change.Factor * (change.Signal == Largest ? OvertakeFactor : 1))?.Signal,
             SampledAt = GetSampledAt(state),
         };

@@ -78,6 +78,21 @@ public sealed class DegradationStepTests
         GetStep(member.With("open files", 900), new(2, 2), new(2, 2)).Should().Contain("largest change is in open files");
     }
 
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(20, true)]
+    public void Undetermined_step_starts_from_dropped_messages_only_if_they_are_still_dropped(double rateNow, bool isLead)
+    {
+        const string Dropped = "messages dropped for peers";
+        _cluster.Run(15, Healthy.With(Dropped, 20), Healthy, Healthy with { State = EndpointState.Unreachable });
+        _cluster.Run(25, Healthy, Healthy, Healthy);
+
+        var diagnosis = _cluster.Run(30, new SimulatedMember(2, 2).With(Dropped, rateNow), new(2, 2), new(2, 2))[^1];
+
+        diagnosis.Changes!.Changes.Should().Contain(change => change.Signal == Dropped);
+        diagnosis.FirstStep!.Text.Contains(Dropped, StringComparison.Ordinal).Should().Be(isLead);
+    }
+
     [Fact]
     public void Undetermined_step_addresses_client_load_that_grew_before_the_first_sample()
     {
