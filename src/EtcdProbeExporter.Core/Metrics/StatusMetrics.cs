@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;
@@ -66,8 +67,8 @@ internal static class StatusMetrics
         .Gauge(
             "etcd_probe_member_db_quota_bytes",
             "Backend quota in bytes, at which the member raises the NOSPACE alarm. "
-                + "Absent before etcd 3.6, and if the last status probe failed.",
-            e => e.Probes.Status?.DbSizeQuota)
+                + "Absent if the last status probe failed. Before etcd 3.6, it is present only while the database uses 95% of it or more.",
+            GetQuota)
         .Info(
             "etcd_probe_member_storage_info",
             "Always 1, labeled with the storage version of the member's database, which follows the cluster version during an upgrade or downgrade. "
@@ -93,6 +94,13 @@ internal static class StatusMetrics
                 + "Absent if there is no alarm or the last status probe failed.",
             ["alarm", "alarm_member_id"],
             e => e.Probes.Status?.Alarms.Distinct().Select(alarm => new Sample(1, alarm.Label, EtcdId.Format(alarm.MemberId))) ?? []);
+
+    /// <summary>
+    /// Before etcd 3.6, the quota alerts use etcd's own metrics, and would fire twice if this series were always present. Those metrics may
+    /// not be scraped, so it is present while the write probes are stopped, which must not go unnoticed.
+    /// </summary>
+    private static double? GetQuota(EvaluatedEndpoint e) => e.Probes.Status?.DbSizeQuota
+        ?? (DatabaseQuota.Find(e.Probes) is { } quota && e.Probes.Status?.DbSize >= quota * WriteGuard.QuotaThreshold ? quota : null);
 
     private static string[] GetMemberLabels(EvaluatedEndpoint e, ulong id, string version, ulong cluster) =>
         [EtcdId.Format(id), GetMemberName(e, id), version, EtcdId.Format(cluster)];

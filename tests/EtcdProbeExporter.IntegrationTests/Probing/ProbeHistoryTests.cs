@@ -114,6 +114,8 @@ public sealed class ProbeHistoryTests
 
         await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_skipped_total").Any(x => x.Has(("reason", "quota_guard")) && x.Value > 0), "puts are skipped");
+        await exporter.EventuallyAsync(
+            s => s.Text.Value("etcd_probe_member_db_quota_bytes") == quota, "EtcdDatabaseFillingUp can fire without etcd's own metrics");
         var upgrade = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--upgrade-to", "3.7.999"]);
         upgrade.Output.Should().MatchRegex(@"9\d%\s+of\s+its\s+quota,\s+and\s+etcd\s+rejects");
     }
