@@ -82,7 +82,7 @@ public sealed class DashboardDeploymentTests
         [Clusters["quorum lost"], CutOff],
         [
             .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Lowest failure tolerance", -1)),
-            .. Values(("Healthy voters", 0), ("Time without a leader", 1), ("Cluster put error ratio", 1)),
+            .. Values(("Healthy voters", 0), ("Time without a leader", 1), ("Cluster put error ratio (worst 10)", 1)),
             Count("Leader", 1, ("leader_name", "none")),
         ]);
 
@@ -103,7 +103,7 @@ public sealed class DashboardDeploymentTests
             .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Failure tolerance", -2)),
             .. Values(("Clusters with conflicting leaders", null), ("Split brain", null), ("Leader", null)),
             .. Values(("Active alarms", null), ("Time without a leader", null), ("Consistency violations", null)),
-            .. Values(("Member list mismatches", null), ("Leader changes per hour", null), ("Leader and term changes", null)),
+            .. Values(("Member list mismatches", null), ("Leader changes per hour (worst 10)", null), ("Leader and term changes", null)),
         ]);
 
     [ToolTheory("promtool")]
@@ -128,7 +128,7 @@ public sealed class DashboardDeploymentTests
         [
             .. Values(("Unhealthy endpoints", 1), ("Healthy voters", 2), ("Writable", 1), ("Unwritable clusters", 0)),
             Count("Leader", 1, ("leader_name", "m0")),
-            .. Values(("Time without a leader", 0), ("Cluster put error ratio", 0)),
+            .. Values(("Time without a leader", 0), ("Cluster put error ratio (worst 10)", 0)),
             Status(1),
             .. Annotations.Where(query => query.Contains("incident", StringComparison.Ordinal))
                 .Select(query => Expect("Incidents", $"count({Expand(query)})", 1)),
@@ -159,6 +159,39 @@ public sealed class DashboardDeploymentTests
         Sidecars("127.0.0.1:2379", "healthy").SelectMany(sidecar => sidecar.GetSeries(Job)
             .Select(input => sidecar.States[2] is null ? input : (input.Series, "1 1 stale"))),
         [Count("Members", 3), Status(1)]);
+
+    [ToolFact("promtool")]
+    public Task Failed_voter_of_a_sidecar_is_not_made_up_for_by_a_learner() => RunAsync(
+        [.. Sidecars("127.0.0.1:2379", "unreachable").SelectMany(sidecar => sidecar.GetSeries(Job)), StateCode("node3:10379", "m3", "2x10")],
+        [Status(1)]);
+
+    /// <summary>A load balancer is named after the member that it reaches, until it has reached a second one.</summary>
+    [ToolFact("promtool")]
+    public Task Former_names_of_an_endpoint_break_no_query_and_are_not_missing_members() => RunAsync(
+        [
+            .. (Healthy with { LocalEndpoint = "127.0.0.1:2379", States = ["healthy", null, null] }).GetSeries(Job)
+                .Where(input => !input.Series.Contains("state_code", StringComparison.Ordinal)),
+            StateCode(Healthy.Instance, "m0", "1x7 stale"),
+            StateCode(Healthy.Instance, "m1", "_x8 1 1 stale"),
+            StateCode(Healthy.Instance, "127.0.0.1:2379", "_x10 1"),
+        ],
+        [
+            Status(0),
+            Count("Members", 1),
+            .. Queries.Where(query => query.Type == "state-timeline" && query.Panel.StartsWith("Member", StringComparison.Ordinal))
+                .Select(query => Expect(query.Panel, $"max({Expand(query.Expression.Replace("$__interval", "5m"))})", 1)),
+        ]);
+
+    [ToolFact("promtool")]
+    public Task Sidecars_of_an_older_release_keep_their_own_lines_and_get_no_false_status() => RunAsync(
+        Sidecars("127.0.0.1:2379", "unreachable").SelectMany(sidecar => sidecar.GetSeries(Job))
+            .Where(input => !input.Series.Contains("state_code", StringComparison.Ordinal)),
+        [Count("Time since last successful put", 3), Status(null)]);
+
+    [ToolFact("promtool")]
+    public Task Apply_backlog_of_under_a_minute_is_shown() => RunAsync(
+        [Healthy],
+        [Expect("Backlog", $"max({Expand(Queries.Single(query => query.Legend == "{{display_name}} backlog").Expression)})", 2)]);
 
     [ToolFact("promtool")]
     public Task Latency_is_shown_for_an_older_exporter_that_two_Prometheus_replicas_scrape() => RunAsync(
@@ -210,6 +243,11 @@ public sealed class DashboardDeploymentTests
         new("node2:10379") { LocalEndpoint = endpoint, States = [null, null, lastState] },
     ];
 
+    private static (string Series, string Values) StateCode(string instance, string name, string values) => (
+        $$"""etcd_probe_endpoint_state_code{job="{{Job}}",instance="{{instance}}",etcd_cluster="prod","""
+            + $$"""etcd_endpoint="127.0.0.1:2379",display_name="{{name}}"}""",
+        values);
+
     /// <summary>Compares every query with its result for the first exporter alone, which is scraped under a second job name.</summary>
     private static Task AssertSameAsSingleExporterAsync(params SimulatedExporter[] exporters)
     {
@@ -247,7 +285,7 @@ public sealed class DashboardDeploymentTests
     }
 
     /// <summary>Expects the code in the Status column of the overview.</summary>
-    private static PromQlCheck Status(int code) =>
+    private static PromQlCheck Status(int? code) =>
         Expect("Status", $"sum({Expand(Queries.Single(query => query.Legend == "status").Expression)})", code);
 
     private static string GetFirstQuery(string panel) => Expand(Queries.First(query => query.Panel == panel).Expression);

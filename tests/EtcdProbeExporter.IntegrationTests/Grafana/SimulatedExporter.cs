@@ -158,6 +158,7 @@ internal sealed record SimulatedExporter(string Instance)
                 Gauge("member_info", $"{identity},version=\"3.6.0\"", 1),
                 Gauge("member_is_leader", labels, healthy && member == Leader),
                 Gauge("member_raft_term", labels, Term),
+                Gauge("member_raft_index", labels, 100),
                 Gauge("member_raft_applied_index", labels, 100 - member),
                 Gauge("member_db_size_bytes", labels, 400),
                 Gauge("member_db_size_in_use_bytes", labels, 200),

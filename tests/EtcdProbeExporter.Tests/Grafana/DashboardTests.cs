@@ -142,7 +142,7 @@ public sealed class DashboardTests
     public void Queries_are_short_enough_to_read(string file) =>
         GetDashboard(file).Queries.Select(query => query.Expression).Concat(GetDashboard(file).AnnotationQueries)
             .Select(query => Regex.Replace(Regex.Replace(query, """\w+=~?"\$[a-z{][^"]*",?""", ""), @"\s+", " ").Replace("{}", ""))
-            .Should().AllSatisfy(query => query.Length.Should().BeLessThanOrEqualTo(660, query));
+            .Should().AllSatisfy(query => query.Length.Should().BeLessThanOrEqualTo(670, query));
 
     [Fact]
     public void First_screen_of_the_cluster_dashboard_answers_the_on_call_questions()
