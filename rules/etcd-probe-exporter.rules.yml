@@ -10,11 +10,14 @@ groups:
   rules:
   # The next four series serve EtcdClusterNotMonitored. Some read their own previous value, so they last as long as their condition does.
   # When a target in an exporter's job appeared, if all of its scrapes have failed. It may be a new pod that cannot start.
+  # It must have an exporter's port, because a job such as kubernetes-pods has unrelated targets too.
   - record: instance:etcd_probe_failed_start:timestamp
     expr: |-
       min by (job, namespace, service, instance) (last_over_time(instance:etcd_probe_failed_start:timestamp[5m]) or timestamp(up))
-        and on (job, instance) up == 0
-        and on (job) last_over_time(etcd_probe_exporter_build_info[7d])
+        and on (job, instance) (
+          label_replace(group by (job, instance) (up == 0), "port", "$1", "instance", ".*:(.+)")
+            and on (job, port) label_replace(group by (job, instance) (last_over_time(etcd_probe_exporter_build_info[7d])), "port", "$1", "instance", ".*:(.+)")
+        )
         unless on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])
   # When each exporter last reported each of its clusters, and last reported anything (the series without etcd_cluster). The second operand
   # keeps those times while the exporter's scrapes fail. The third keeps them after its target has disappeared, while a likely replacement

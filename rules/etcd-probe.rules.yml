@@ -369,7 +369,7 @@ groups:
     annotations:
       summary: etcd cluster has a confirmed split brain.
       description: >-
-        Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, two leaders committing in one term, or a read that missed an acknowledged write.
+        Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write.
         Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything.{{ end }}
       diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -752,18 +752,21 @@ groups:
           instance:etcd_probe_bad_puts:ratio1h and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])
             > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]) and etcd_probe_cluster_attempts_total)
         )
-  # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison.
+  # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison. It ignores six
+  # bad writes, because one exporter can see that many by chance while another sees none.
   - record: instance:etcd_probe_puts:counted5m
     expr: |-
       instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
-        unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio5m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
+        unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio5m - on (job, instance, etcd_cluster) group_left () 6 / max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]))
+          > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
           instance:etcd_probe_bad_puts:ratio5m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])
             > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]) and etcd_probe_cluster_attempts_total)
         )
   - record: instance:etcd_probe_puts:counted30m
     expr: |-
       instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
-        unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio30m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
+        unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio30m - on (job, instance, etcd_cluster) group_left () 6 / max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]))
+          > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
           instance:etcd_probe_bad_puts:ratio30m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])
             > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]) and etcd_probe_cluster_attempts_total)
         )
@@ -933,8 +936,8 @@ groups:
     expr: |-
       deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) * 86400
         and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
-  # Pages if a member's database file has almost reached its quota. Only etcd 3.6 and later report the quota to the exporter, so
-  # etcd-server.rules.yml has the same alert for etcd's own metrics.
+  # Pages if a member's database file has almost reached its quota. Before etcd 3.6, the exporter knows the quota only if it can read
+  # the member's metrics, so etcd-server.rules.yml has the same alert for etcd's own metrics.
   - alert: EtcdDatabaseFillingUp
     expr: |-
       max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info) > 0.95

@@ -50,11 +50,13 @@ groups:
   # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, unless its recent fsyncs were fast (see above).
   # The guard drops a p99 that is high only through interpolation, or because of a single hiccup, which stays in a 5m range for 5m. Its 90s are
   # shorter than the "for" duration, and longer than a minute, so a disk that stalls every minute pages.
+  # The second "unless" is for rulers that add a label to recorded series. It applies only if no other member has the same job and instance.
   - alert: EtcdWalFsyncSlow
     expr: |-
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
-          unless instance:etcd_disk_wal_fsync:recently_fast,
+          unless instance:etcd_disk_wal_fsync:recently_fast
+          unless on (job, instance) (instance:etcd_disk_wal_fsync:recently_fast and on (job, instance) count by (job, instance) (etcd_disk_wal_fsync_duration_seconds_count) == 1),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
     keep_firing_for: 2m
@@ -105,7 +107,8 @@ groups:
     expr: |-
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
-          unless instance:etcd_disk_backend_commit:recently_fast,
+          unless instance:etcd_disk_backend_commit:recently_fast
+          unless on (job, instance) (instance:etcd_disk_backend_commit:recently_fast and on (job, instance) count by (job, instance) (etcd_disk_backend_commit_duration_seconds_count) == 1),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
     keep_firing_for: 2m

@@ -22,11 +22,14 @@ spec:
     rules:
     # The next four series serve EtcdClusterNotMonitored. Some read their own previous value, so they last as long as their condition does.
     # When a target in an exporter's job appeared, if all of its scrapes have failed. It may be a new pod that cannot start.
+    # It must have an exporter's port, because a job such as kubernetes-pods has unrelated targets too.
     - record: instance:etcd_probe_failed_start:timestamp
       expr: |-
         min by (job, namespace, service, instance) (last_over_time(instance:etcd_probe_failed_start:timestamp[5m]) or timestamp(up))
-          and on (job, instance) up == 0
-          and on (job) last_over_time(etcd_probe_exporter_build_info[7d])
+          and on (job, instance) (
+            label_replace(group by (job, instance) (up == 0), "port", "$1", "instance", ".*:(.+)")
+              and on (job, port) label_replace(group by (job, instance) (last_over_time(etcd_probe_exporter_build_info[7d])), "port", "$1", "instance", ".*:(.+)")
+          )
           unless on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])
     # When each exporter last reported each of its clusters, and last reported anything (the series without etcd_cluster). The second operand
     # keeps those times while the exporter's scrapes fail. The third keeps them after its target has disappeared, while a likely replacement
@@ -638,7 +641,7 @@ spec:
       annotations:
         summary: etcd cluster has a confirmed split brain.
         description: >-
-          Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, two leaders committing in one term, or a read that missed an acknowledged write.
+          Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write.
           Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything.{{ end }}
         diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q}" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -1021,18 +1024,21 @@ spec:
             instance:etcd_probe_bad_puts:ratio1h and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]) and etcd_probe_cluster_attempts_total)
           )
-    # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison.
+    # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison. It ignores six
+    # bad writes, because one exporter can see that many by chance while another sees none.
     - record: instance:etcd_probe_puts:counted5m
       expr: |-
         instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
-          unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio5m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
+          unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio5m - on (job, instance, etcd_cluster) group_left () 6 / max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]))
+            > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
             instance:etcd_probe_bad_puts:ratio5m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[5m])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[5m]) and etcd_probe_cluster_attempts_total)
           )
     - record: instance:etcd_probe_puts:counted30m
       expr: |-
         instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total
-          unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio30m > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
+          unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio30m - on (job, instance, etcd_cluster) group_left () 6 / max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]))
+            > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
             instance:etcd_probe_bad_puts:ratio30m and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[30m])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[30m]) and etcd_probe_cluster_attempts_total)
           )
@@ -1202,8 +1208,8 @@ spec:
       expr: |-
         deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) * 86400
           and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
-    # Pages if a member's database file has almost reached its quota. Only etcd 3.6 and later report the quota to the exporter, so
-    # etcd-server.rules.yml has the same alert for etcd's own metrics.
+    # Pages if a member's database file has almost reached its quota. Before etcd 3.6, the exporter knows the quota only if it can read
+    # the member's metrics, so etcd-server.rules.yml has the same alert for etcd's own metrics.
     - alert: EtcdDatabaseFillingUp
       expr: |-
         max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info) > 0.95
@@ -1423,11 +1429,13 @@ spec:
     # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, unless its recent fsyncs were fast (see above).
     # The guard drops a p99 that is high only through interpolation, or because of a single hiccup, which stays in a 5m range for 5m. Its 90s are
     # shorter than the "for" duration, and longer than a minute, so a disk that stalls every minute pages.
+    # The second "unless" is for rulers that add a label to recorded series. It applies only if no other member has the same job and instance.
     - alert: EtcdWalFsyncSlow
       expr: |-
         label_replace(label_join(
           histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
-            unless instance:etcd_disk_wal_fsync:recently_fast,
+            unless instance:etcd_disk_wal_fsync:recently_fast
+            unless on (job, instance) (instance:etcd_disk_wal_fsync:recently_fast and on (job, instance) count by (job, instance) (etcd_disk_wal_fsync_duration_seconds_count) == 1),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 2m
       keep_firing_for: 2m
@@ -1478,7 +1486,8 @@ spec:
       expr: |-
         label_replace(label_join(
           histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
-            unless instance:etcd_disk_backend_commit:recently_fast,
+            unless instance:etcd_disk_backend_commit:recently_fast
+            unless on (job, instance) (instance:etcd_disk_backend_commit:recently_fast and on (job, instance) count by (job, instance) (etcd_disk_backend_commit_duration_seconds_count) == 1),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 2m
       keep_firing_for: 2m

@@ -22,6 +22,20 @@ tests:
         exp_samples:
           - { labels: '{alertname="EtcdWriteErrorBudgetBurn"}', value: 1 }
           - { labels: '{alertname="EtcdWriteLatencyBudgetBurn"}', value: 1 }
+  - name: 'A few failed writes that by chance only one exporter sees in five minutes still burn the budget'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x40' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 1+1x4 5x14 6+1x9' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x40' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x40' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x15 1+1x4 5x19' }
+      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x40' }
+    promql_expr_test:
+      - expr: 'group by (alertname) (ALERTS{alertstate="firing",severity="critical"})'
+        eval_time: 38m
+        exp_samples:
+          - { labels: '{alertname="EtcdWriteErrorBudgetBurn"}', value: 1 }
   - name: 'Failed and slow writes that only one of two exporters sees burn no budget'
     interval: 1m
     input_series:

@@ -308,7 +308,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a confirmed split brain."
-              description: "Cluster prod has a split brain: two cluster IDs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything."
+              description: "Cluster prod has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdSplitBrain"

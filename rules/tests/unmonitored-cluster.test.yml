@@ -71,6 +71,19 @@ tests:
       - expr: 'group by (etcd_cluster) (ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"})'
         eval_time: 7h10m
         exp_samples: []
+  - name: 'A failing target with another port in a shared job is not the replacement of a removed exporter'
+    interval: 1m
+    input_series:
+      - { series: 'up{job="any",instance="old:10379"}', values: '1x5 stale' }
+      - { series: 'etcd_probe_exporter_build_info{job="any",instance="old:10379"}', values: '1x5 stale' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="a",etcd_endpoint="a:2379",job="any",instance="old:10379"}', values: '1x5 stale' }
+      - { series: 'up{job="any",instance="unrelated:8080"}', values: '_x6 0x14' }
+      - { series: 'up{job="other",instance="https://a.example",port="443"}', values: '0x20' }
+      - { series: 'up{job="other",instance="https://a.example",port="8443"}', values: '0x20' }
+    promql_expr_test:
+      - expr: 'last_over_time(ALERTS{alertstate="firing",alertname="EtcdClusterNotMonitored"}[1d])'
+        eval_time: 20m
+        exp_samples: []
   - name: 'A replacement that cannot start pages until it runs'
     interval: 1m
     input_series:

@@ -16,6 +16,8 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
+    private const string PreviousRelease = "15a70532";
+
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
     {
@@ -82,6 +84,45 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
                 .Where(series => !Regex.IsMatch(series.Metric, $"^etcd_probe_({metrics})$"));
             (await RecordingReplay.RunAsync(older, recording.Duration, await GenerateRulesAsync("default"))).Should()
                 .Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds + 30, $"the exporter is {version}");
+        }
+    }
+
+    /// <summary>vmalert does this with -external.label.</summary>
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("disk-hiccup")]
+    [InlineData("stall-every-minute")]
+    public async Task Disk_alerts_page_as_usual_if_the_ruler_adds_a_label_to_recorded_series(string scenario)
+    {
+        var row = ScorecardRow.Get(scenario);
+        var file = Path.Combine(await GenerateRulesAsync("default"), "etcd-server.rules.yml");
+        await File.WriteAllTextAsync(
+            file, Regex.Replace(await File.ReadAllTextAsync(file), "  - record: .*\n", "$0    labels: { ruler: eu1 }\n"));
+
+        AssertRow(row, Deployment.OneExporter, await ReplayAsync(row, [Deployment.OneExporter]));
+    }
+
+    [ReleasedRulesTheory(PreviousRelease)]
+    [MemberData(nameof(Scenarios))]
+    public async Task Rules_of_the_previous_release_still_page_for_outages_only(string scenario)
+    {
+        var row = ScorecardRow.Get(scenario);
+        var recording = row.Load();
+        foreach (var (name, content) in ReleasedRules.Read(PreviousRelease))
+        {
+            await File.WriteAllTextAsync(Path.Combine(_directory.FullName, name), content);
+        }
+
+        var alerts = await RecordingReplay.RunAsync(
+            Deployment.OneExporter.SelectSeries(recording), recording.Duration, _directory.FullName);
+
+        // Those rules have no page for an exporter that is down.
+        if (row.Page is null or { Alert: "EtcdClusterNotMonitored" })
+        {
+            alerts.Should().NotContain(alert => alert.Pages);
+        }
+        else
+        {
+            alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page.DeadlineSeconds);
         }
     }
 

@@ -51,6 +51,14 @@ public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
     public static string GetTree(string revision) => $"{revision}:deploy/helm/etcd-probe-exporter";
 }
 
+/// <summary>A theory that needs promtool and the rules of a released revision, which it takes from the Git history.</summary>
+public sealed class ReleasedRulesTheoryAttribute : ToolTheoryAttribute
+{
+    public ReleasedRulesTheoryAttribute(string revision)
+        : base(Tools.NewestPromtool) => Skip ??= ToolFactAttribute.ExceptInCi(
+        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", $"{revision}:rules") ? null : "needs the full Git history");
+}
+
 /// <summary>A measurement on a kubeadm cluster that takes minutes and runs only with <c>MEASURE=1</c>.</summary>
 public sealed class MeasurementTheoryAttribute : ToolTheoryAttribute
 {

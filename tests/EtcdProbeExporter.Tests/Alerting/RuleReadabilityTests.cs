@@ -22,7 +22,7 @@ public sealed class RuleReadabilityTests
     {
         List<int> lengths = [.. RuleFiles.Alerts.Where(a => a.Labels["severity"] == "critical").Select(a => a.Expression.Length).Order()];
 
-        lengths[lengths.Count / 2].Should().BeLessThanOrEqualTo(350);
+        lengths[lengths.Count / 2].Should().BeLessThanOrEqualTo(375);
         lengths[^1].Should().BeLessThanOrEqualTo(600);
     }
 

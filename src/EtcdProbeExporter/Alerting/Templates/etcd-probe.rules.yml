@@ -373,7 +373,7 @@ groups:
         annotations:
           summary: etcd cluster has a confirmed split brain.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, two leaders committing in one term, or a read that missed an acknowledged write.
+            Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
@@ -793,18 +793,21 @@ groups:
               instance:etcd_probe_bad_puts:ratio1h and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h])
                 > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[1h]) and etcd_probe_cluster_attempts_total{${probe_selector}})
             )
-      # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison.
+      # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison. It ignores six
+      # bad writes, because one exporter can see that many by chance while another sees none.
       - record: instance:etcd_probe_puts:counted5m
         expr: |-
           instance:etcd_probe_puts:counted and on (${exporter_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
-            unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio5m > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
+            unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio5m - on (${exporter_labels}) group_left () 6 / max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]))
+              > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
               instance:etcd_probe_bad_puts:ratio5m and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}])
                 > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[${range_5m}]) and etcd_probe_cluster_attempts_total{${probe_selector}})
             )
       - record: instance:etcd_probe_puts:counted30m
         expr: |-
           instance:etcd_probe_puts:counted and on (${exporter_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
-            unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio30m > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
+            unless on (${exporter_labels}) instance:etcd_probe_bad_puts:ratio30m - on (${exporter_labels}) group_left () 6 / max by (${exporter_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]))
+              > on (${cluster_labels, cluster_id}) group_left () 0.001 + 4 * min by (${cluster_labels, cluster_id}) (
               instance:etcd_probe_bad_puts:ratio30m and on (${exporter_labels}) 1.5 * increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m])
                 > on (${cluster_labels}) group_left () max by (${cluster_labels}) (increase(etcd_probe_cluster_attempts_total{${probe_selector},operation="put"}[30m]) and etcd_probe_cluster_attempts_total{${probe_selector}})
             )
@@ -970,8 +973,8 @@ groups:
         expr: |-
           deriv(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[7d:1h]) * 86400
             and on (${cluster_labels}) count_over_time(max by (${cluster_labels}) (etcd_probe_member_db_size_in_use_bytes{${probe_selector}})[7d:1h]) > 120
-      # Pages if a member's database file has almost reached its quota. Only etcd 3.6 and later report the quota to the exporter, so
-      # etcd-server.rules.yml has the same alert for etcd's own metrics.
+      # Pages if a member's database file has almost reached its quota. Before etcd 3.6, the exporter knows the quota only if it can read
+      # the member's metrics, so etcd-server.rules.yml has the same alert for etcd's own metrics.
       - alert: EtcdDatabaseFillingUp
         role: page
         expr: |-
