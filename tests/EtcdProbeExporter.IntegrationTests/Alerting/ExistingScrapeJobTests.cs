@@ -37,6 +37,11 @@ public sealed class ExistingScrapeJobTests : IDisposable
             members => members.Count >= 3,
             WaitTimeout,
             "Prometheus scrapes the members and the exporter");
+        await Condition.EventuallyAsync(
+            () => prometheus.QueryAsync(Regex.Match(section, "```promql\n(.+)").Groups[1].Value + " > 0"),
+            latencies => latencies.Count == 3,
+            WaitTimeout,
+            "the README's query gives the p99 of each endpoint");
 
         var slow = await etcd.GetFollowerAsync();
         await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));
