@@ -23,6 +23,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("6c38578", true)]
     [InlineData("766ca31f", true)]
     [InlineData("db5184d9", false)]
+    [InlineData("15a70532", false)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded)
     {
         System.IO.File.Copy(
