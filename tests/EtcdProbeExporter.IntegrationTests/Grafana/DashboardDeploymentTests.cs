@@ -162,7 +162,8 @@ public sealed class DashboardDeploymentTests
 
     [ToolFact("promtool")]
     public Task Failed_voter_of_a_sidecar_is_not_made_up_for_by_a_learner() => RunAsync(
-        [.. Sidecars("127.0.0.1:2379", "unreachable").SelectMany(sidecar => sidecar.GetSeries(Job)), StateCode("node3:10379", "m3", "2x10")],
+        Sidecars("127.0.0.1:2379", "unreachable").SelectMany(sidecar => sidecar.GetSeries(Job))
+            .Append(StateCode("node3:10379", "m3", "2x10")),
         [Status(1)]);
 
     /// <summary>A load balancer is named after the member that it reaches, until it has reached a second one.</summary>
