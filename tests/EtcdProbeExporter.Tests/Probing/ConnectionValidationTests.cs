@@ -82,6 +82,15 @@ public sealed class ConnectionValidationTests
             connection);
     }
 
+    /// <summary>The client starts its timer after it has sent the request, so one step of the clock may come too early.</summary>
+    private Task TimeOutAsync(CancellationToken requestAborted) => Condition.EventuallyAsync(
+        () =>
+        {
+            _time.Advance(new ProbeConfiguration().Timeout);
+            return requestAborted.IsCancellationRequested;
+        },
+        "the client gives up");
+
     private Task RespondAsync(HttpContext context)
     {
         var header = new ResponseHeader { ClusterId = 1, MemberId = 3 };
@@ -92,8 +101,7 @@ public sealed class ConnectionValidationTests
 
         if (!_isResponding)
         {
-            _time.Advance(new ProbeConfiguration().Timeout);
-            return Task.Delay(Timeout.Infinite, context.RequestAborted);
+            return TimeOutAsync(context.RequestAborted);
         }
 
         return GrpcTestServer.RespondAsync(context, context.Request.Path.Value.Split('/')[^1] switch
