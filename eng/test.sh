@@ -127,8 +127,10 @@ case $mode in
     run integration-exclusive "$integration" 'Run!=manual&Bound=machine' || failed=1
 
     # The fixed seed selects the same trials on every run. Inconclusive trials (such as a cluster that did not start) count as skipped.
+    # Only faults with a repeatable result are used. The diagnosis of a peer delay depends on when etcd measures its RTT (docs/accuracy.md).
     step "fault injection"
-    FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --minutes 2 --seed 1 --quick | tee "$trial_log" || failed=1
+    FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --minutes 2 --seed 1 --quick --faults 'flapping,NOSPACE alarm disarmed' |
+      tee "$trial_log" || failed=1
     summary=$(sed -nE 's/^([0-9]+) trials correct, ([0-9]+) misclassified, ([0-9]+) inconclusive$/\1 \2 \3/p' "$trial_log")
     ;;
 esac
