@@ -58,7 +58,6 @@ public sealed class LogMessageTests
             "123: cluster",
             "124: endpoint cluster error",
             "125: cluster what",
-            "126: endpoint cluster",
             "130: cluster objection error",
             "131: cluster",
             "132: cluster",
