@@ -227,8 +227,9 @@ public sealed class DashboardDeploymentTests
         return RunAsync(
             fleet.SelectMany(exporter => exporter.GetSeries(Job)).Where(input => metrics.Contains(input.Series.Split('{')[0])),
             [
-                Expect("Status", $"count({status})", 300),
-                new("Status", $"({status}) > 0", "10m", WithCluster("member", 1), WithCluster("quorum", 3), WithCluster("split", 4)),
+                // promtool allows a query only 10,000 samples, and the status reads one for each member and minute.
+                Expect("Status", $"count({status})", 300) with { Time = "3m" },
+                new("Status", $"({status}) > 0", "3m", WithCluster("member", 1), WithCluster("quorum", 3), WithCluster("split", 4)),
                 new("Timeline", $"count by (etcd_cluster) (({timeline}) > 1)", "10m", WithCluster("member", 1), WithCluster("quorum", 3)),
                 .. overview.Where(query => query.Type is "timeseries" or "state-timeline")
                     .Select(query => Expect(query.Panel, $"count({Expand(query.Expression)}) > 20", null)),
