@@ -17,9 +17,11 @@ public sealed class MemberMetricsTests
     public async Task Check_reports_the_figures_of_slow_disks_and_the_slow_puts()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var first = await etcd.Members[0].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
-        await using var second = await etcd.Members[1].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
-        await using var third = await etcd.Members[2].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(90));
+
+        // On a busy machine, a lack of CPU could explain a delay of 100 ms, and the disks would not be named.
+        await using var first = await etcd.Members[0].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(400));
+        await using var second = await etcd.Members[1].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(400));
+        await using var third = await etcd.Members[2].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(400));
 
         // etcd records the first peer RTT five seconds after it starts.
         await Task.WhenAll(etcd.Members.Select(m => WaitForMetricAsync(m, "etcd_network_peer_round_trip_time_seconds_count", above: 0)));
@@ -30,8 +32,8 @@ public sealed class MemberMetricsTests
         output.Should().Contain("WAL fsync is slow on all members").And.Contain("puts through");
         GetFigures(output).Should().HaveCount(3).And.AllSatisfy(member =>
         {
-            member.GetProperty("wal_fsync_p99_seconds").GetDouble().Should().BeGreaterThan(0.08);
-            member.GetProperty("backend_commit_p99_seconds").GetDouble().Should().BeGreaterThan(0.16, "a commit has two fsyncs");
+            member.GetProperty("wal_fsync_p99_seconds").GetDouble().Should().BeGreaterThan(0.35);
+            member.GetProperty("backend_commit_p99_seconds").GetDouble().Should().BeGreaterThan(0.7, "a commit has two fsyncs");
             string[] others = ["window_seconds", "cpu_cores", "resident_memory_bytes", "writes_per_second", "open_files", "max_open_files"];
             others.Should().AllSatisfy(name => member.GetProperty(name).GetDouble().Should().BePositive(name));
             member.GetProperty("leader_changes").ValueKind.Should().Be(JsonValueKind.Number);
