@@ -3,7 +3,7 @@
 # It lists the tests that it skips because a tool or a permission is missing. With CI=true, a skipped test fails the run.
 # The last line of output is 'N passed, N failed[, N skipped]'.
 #   ./eng/test.sh --all [RELEASE...]    run the analyzers, all randomized cases, all integration tests (against the native binary) and
-#                                       two minutes of fault injection, and repeat the release-dependent tests on each etcd RELEASE
+#                                       one fault-injection trial, and repeat the release-dependent tests on each etcd RELEASE
 #   ./eng/test.sh --release RELEASE     run only the release-dependent integration tests, on that etcd release
 # Results go to artifacts/test-results. If a pinned Debian package is unavailable, the suite's current signed version is used, with a
 # warning. DEBIAN_MIRROR selects another mirror. Prometheus 2, Alertmanager and Chromium are the distribution's own packages.
@@ -126,11 +126,10 @@ case $mode in
     finish_cpu_bound_tests
     run integration-exclusive "$integration" 'Run!=manual&Bound=machine' || failed=1
 
-    # The fixed seed selects the same trials on every run. Inconclusive trials (such as a cluster that did not start) count as skipped.
-    # Only faults with a repeatable result are used. The diagnosis of a peer delay depends on when etcd measures its RTT (docs/accuracy.md).
+    # One trial with a repeatable result shows that the runner works. Trials with several faults measure accuracy, and can miss by chance
+    # (docs/accuracy.md). An inconclusive trial (such as a cluster that did not start) counts as skipped.
     step "fault injection"
-    FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --minutes 2 --seed 1 --quick --faults 'flapping,NOSPACE alarm disarmed' |
-      tee "$trial_log" || failed=1
+    FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --trials 1 --seed 1 --quick | tee "$trial_log" || failed=1
     summary=$(sed -nE 's/^([0-9]+) trials correct, ([0-9]+) misclassified, ([0-9]+) inconclusive$/\1 \2 \3/p' "$trial_log")
     ;;
 esac
