@@ -134,6 +134,24 @@ tests:
         exp_samples:
           - { labels: '{instance="above"}', value: 1 }
           - { labels: '{instance="two-percent"}', value: 1 }
+  - name: 'EtcdBackendCommitSlow (critical): a fast member does not hide a slow one with the same instance label'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="shared",job="etcd",pod="fast",le="0.256"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="shared",job="etcd",pod="fast",le="0.512"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="shared",job="etcd",pod="fast",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="shared",job="etcd",pod="fast"}', values: '0+0.5x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="shared",job="etcd",pod="fast"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="shared",job="etcd",pod="slow",le="0.256"}', values: '0x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="shared",job="etcd",pod="slow",le="0.512"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="shared",job="etcd",pod="slow",le="+Inf"}', values: '0+100x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_sum{instance="shared",job="etcd",pod="slow"}', values: '0+40x60' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_count{instance="shared",job="etcd",pod="slow"}', values: '0+100x60' }
+    promql_expr_test:
+      - expr: 'group by (pod) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"})'
+        eval_time: 2m15s
+        exp_samples:
+          - { labels: '{pod="slow"}', value: 1 }
   - name: 'EtcdPeerNetworkSlow (warning): fires for steady latencies above the threshold, and not for those below it in the same bucket'
     interval: 15s
     input_series:

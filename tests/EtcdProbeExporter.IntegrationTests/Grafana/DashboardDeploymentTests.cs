@@ -206,6 +206,19 @@ public sealed class DashboardDeploymentTests
     public Task Latency_is_shown_with_a_scrape_interval_of_two_minutes() =>
         PromQlCheck.RunAsync("2m", Healthy.GetSeries(Job), [Count("Put latency (p99)", 3) with { Time = "11m30s" }]);
 
+    /// <summary>Grafana's step is never shorter than the panel's minimum interval. The points fall between the scrapes.</summary>
+    [ToolFact("promtool")]
+    public Task Member_timelines_have_no_gaps_with_a_scrape_interval_of_two_minutes() => PromQlCheck.RunAsync(
+        "2m",
+        Healthy.GetSeries(Job),
+        from panel in Dashboards.All.SelectMany(dashboard => dashboard.Panels)
+        let title = panel.GetProperty("title").GetString()!
+        where title.StartsWith("Member state", StringComparison.Ordinal)
+        let step = panel.GetProperty("interval").GetString()!
+        let query = Queries.Single(query => query.Panel == title).Expression.Replace("$__interval", step)
+        from second in Enumerable.Range(0, 8).Select(point => 601 + (15 * point))
+        select Expect(title, $"count({Expand(query)})", 3) with { Time = $"{second}s" });
+
     [ToolFact("promtool")]
     public Task Leader_with_the_default_name_is_shown_by_its_endpoint() => RunAsync(
         Healthy.GetSeries(Job).Select(input => (input.Series.Replace("name=\"m0\"", "name=\"default\""), input.Values)),
