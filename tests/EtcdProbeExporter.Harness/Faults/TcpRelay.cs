@@ -98,6 +98,8 @@ internal sealed class TcpRelay : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
+            // Closing the socket is not enough. A child that another test forks keeps it listening until exec, which blocks the next bind.
+            listener.Server.Shutdown(SocketShutdown.Both);
             await Task.WhenAll(connections);
         }
     }
