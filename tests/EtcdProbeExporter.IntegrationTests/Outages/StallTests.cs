@@ -126,7 +126,10 @@ public sealed class StallTests
         bool isLeader, Func<EtcdMember, Task<IAsyncDisposable>> hang, string[] states, string location, int tolerance,
         params string[] findingFragments)
     {
-        await using var etcd = await EtcdCluster.StartAsync(testsElections: isLeader);
+        // Only a stalled WAL stops a leader's heartbeats.
+        var losesLeadership = isLeader && location == "log";
+        string[] allowedStates = ["healthy", "slow", .. states];
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: losesLeadership);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await WaitUntilHealthyAsync(exporter, etcd);
         var hung = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
@@ -145,10 +148,12 @@ public sealed class StallTests
                 .Contain(f =>
                 findingFragments.All(w => f.Contains(w, StringComparison.Ordinal))
                 && f.Contains($"{hung.Endpoint} ({hung.Name})", StringComparison.Ordinal));
+            recorder.GetStates(hung).Should().BeSubsetOf(allowedStates);
         }
 
+        // A former leader that resumes fails its pending reads with "leader changed" (etcd, linearizableReadLoop in v3_server.go).
         await WaitUntilHealthyAsync(exporter, etcd);
-        recorder.GetStates(hung).Should().BeSubsetOf(["healthy", "slow", .. states]);
+        recorder.GetStates(hung).Should().BeSubsetOf(losesLeadership ? [.. allowedStates, "no_leader"] : allowedStates);
     }
 
     private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>
