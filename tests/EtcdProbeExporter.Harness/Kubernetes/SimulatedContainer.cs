@@ -115,7 +115,7 @@ internal sealed partial class SimulatedContainer : IAsyncDisposable
     {
         var id = tracer.Id.ToString(CultureInfo.InvariantCulture);
         var child = (await File.ReadAllTextAsync($"/proc/{id}/task/{id}/children")).Trim();
-        await RunningProcess.RunAsync("kill", ["-TERM", child]);
+        await RunningProcess.SignalAsync("TERM", child);
         await tracer.WaitForExitAsync(TimeSpan.FromSeconds(20));
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text;
 
 namespace EtcdProbeExporter.Harness.Processes;
@@ -110,8 +111,10 @@ internal sealed class RunningProcess : IAsyncDisposable
     }
 
     /// <summary>Sends a signal by name, as kill(1) does: STOP, CONT, TERM, INT, HUP.</summary>
-    public Task SignalAsync(string signal) =>
-        RunAsync("kill", [$"-{signal}", Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]);
+    public Task SignalAsync(string signal) => SignalAsync(signal, Id.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Signals any process. It uses the shell's built-in command, because a minimal Debian has no /bin/kill.</summary>
+    public static Task SignalAsync(string signal, string processId) => RunAsync("sh", ["-c", "kill -s $0 $1", signal, processId]);
 
     public void Kill()
     {
