@@ -9,9 +9,6 @@ internal static class RuleFiles
 
     public static IReadOnlyList<Rule> Alerts { get; } = [.. ReadAll().Where(r => r.Alert.Length > 0)];
 
-    /// <summary>The groups in the order of the files. Without that order, promtool evaluates them in a random one.</summary>
-    public static IEnumerable<string> GroupNames => ReadAll().Select(rule => rule.Group).Distinct();
-
     public static IEnumerable<Rule> ReadAll() =>
         Directory.GetFiles(RulesDirectory, "*.rules.yml").Order(StringComparer.Ordinal).SelectMany(ReadFile);
 

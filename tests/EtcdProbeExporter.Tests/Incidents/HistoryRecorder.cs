@@ -51,8 +51,6 @@ internal sealed class HistoryRecorder
     /// </summary>
     public bool UsesFreshResults { get; init; }
 
-    public IEnumerable<string> EventTexts => History.Events.Select(e => e.Text);
-
     /// <param name="state">The cluster state to record.</param>
     /// <param name="count">The number of evaluations.</param>
     /// <param name="intervalSeconds">The number of seconds that pass before each evaluation.</param>
