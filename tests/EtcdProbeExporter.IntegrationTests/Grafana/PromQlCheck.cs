@@ -1,5 +1,5 @@
 using System.Text.Json;
-using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Rules;
 
 namespace EtcdProbeExporter.IntegrationTests.Grafana;
 
@@ -29,7 +29,7 @@ internal sealed record PromQlCheck(string Panel, string Expression, string Time,
         try
         {
             await File.WriteAllTextAsync(file, JsonSerializer.Serialize(new { tests = new[] { test } }));
-            (await RunningProcess.RunAsync("promtool", ["test", "rules", file])).Should().Contain("SUCCESS");
+            (await Promtool.TestRulesAsync("promtool", file)).Should().Contain("SUCCESS");
         }
         finally
         {
