@@ -127,9 +127,10 @@ case $mode in
     run integration-exclusive "$integration" 'Run!=manual&Bound=machine' || failed=1
 
     # One trial with a repeatable result shows that the runner works. Trials with several faults measure accuracy, and can miss by chance
-    # (docs/accuracy.md). An inconclusive trial (such as a cluster that did not start) counts as skipped.
+    # (docs/accuracy.md). An inconclusive trial (such as a cluster that did not start) fails the run.
     step "fault injection"
-    FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --trials 1 --seed 1 --quick | tee "$trial_log" || failed=1
+    FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --trials 1 --seed 1 --faults 'NOSPACE alarm disarmed' \
+      | tee "$trial_log" || failed=1
     summary=$(sed -nE 's/^([0-9]+) trials correct, ([0-9]+) misclassified, ([0-9]+) inconclusive$/\1 \2 \3/p' "$trial_log")
     ;;
 esac
