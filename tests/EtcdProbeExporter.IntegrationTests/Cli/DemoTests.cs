@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 /// <summary>Tests the demo script, which must still be running when the user opens its status page.</summary>
 public sealed class DemoTests
 {
-    [EtcdFact("setsid", "curl")]
+    [ToolFact("etcd", "etcdctl", "setsid", "curl")]
     public async Task Demo_keeps_its_fault_active_until_terminated()
     {
         await using var demo = RunningProcess.Start(

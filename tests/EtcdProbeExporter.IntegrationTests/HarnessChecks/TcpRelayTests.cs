@@ -2,12 +2,13 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using EtcdProbeExporter.Harness.Faults;
+using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.HarnessChecks;
 
 public sealed class TcpRelayTests
 {
-    [Fact]
+    [ToolFact]
     public async Task Relay_listens_again_while_other_tests_start_processes()
     {
         await using var relay = new TcpRelay(RelayMode.Forward);

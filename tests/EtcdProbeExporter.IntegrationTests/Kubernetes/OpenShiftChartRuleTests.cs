@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Kubernetes;
 using EtcdProbeExporter.Harness.Processes;
@@ -11,7 +12,7 @@ namespace EtcdProbeExporter.IntegrationTests.Kubernetes;
 public sealed class OpenShiftChartRuleTests
 {
     /// <summary>This alert combines a recorded series, which gets the label, with an aggregation, which could drop it.</summary>
-    [KubernetesFact]
+    [ToolFact(Requirements.Kubernetes, Tools.NewestPromtool)]
     public async Task Slow_writes_fire_one_alert_when_both_of_its_conditions_hold()
     {
         var objects = Yaml.ParseDocuments(await RunningProcess.RunAsync(KubernetesTools.Helm,

@@ -13,7 +13,7 @@ public sealed partial class RunbookRemediationTests
 
     private static readonly NodeLayout[] SystemdLayouts = [NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.SeparateWal];
 
-    [NodeFact]
+    [NodeFact("curl")]
     [Trait("EachRelease", "yes")]
     public async Task NoSpace_from_history_is_fixed_with_a_learner_and_password_authentication()
     {
@@ -147,7 +147,7 @@ public sealed partial class RunbookRemediationTests
         await damaged.RunAsync("grep modified-value /var/lib/etcd/default/member.old-*/snap/db; ls /srv/etcd/wal.old-*/*.wal");
     }
 
-    [NodeFact(Requirements.Kubernetes, "faketime")]
+    [NodeFact(Requirements.Kubernetes, "faketime", "openssl")]
     public async Task Renewed_certificates_take_effect_immediately_and_a_new_CA_only_after_a_restart()
     {
         const string NewClient = "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /var/tmp/new.crt --key /var/tmp/new.key "

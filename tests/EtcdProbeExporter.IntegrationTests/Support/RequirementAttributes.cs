@@ -36,7 +36,7 @@ public sealed class AlertingFactAttribute(params string[] requirements)
 public class RootFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Root, .. requirements]);
 
 /// <summary>A fact that runs simulated nodes, which use the user and the configuration file of the system's etcd package.</summary>
-public sealed class NodeFactAttribute(params string[] requirements) : RootFactAttribute(["etcd", "ip", .. requirements]);
+public sealed class NodeFactAttribute(params string[] requirements) : RootFactAttribute(["etcd", "ip", "pgrep", .. requirements]);
 
 /// <summary>A fact that also needs etcd and the Kubernetes binaries.</summary>
 public class KubernetesFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Kubernetes, .. requirements]);
@@ -44,7 +44,8 @@ public class KubernetesFactAttribute(params string[] requirements) : EtcdFactAtt
 /// <summary>A fact that needs Kubernetes and the chart of a released revision, which it takes from the Git history.</summary>
 public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
 {
-    public ReleasedChartFactAttribute(string revision) => Skip ??= ExceptInCi(
+    public ReleasedChartFactAttribute(string revision)
+        : base("git") => Skip ??= ExceptInCi(
         Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", GetTree(revision)) ? null : "needs the full Git history");
 
     /// <summary>Returns the name of the Git tree that holds the chart of a revision.</summary>
@@ -55,7 +56,7 @@ public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
 public sealed class ReleasedRulesTheoryAttribute : ToolTheoryAttribute
 {
     public ReleasedRulesTheoryAttribute(string revision)
-        : base(Tools.NewestPromtool) => Skip ??= ToolFactAttribute.ExceptInCi(
+        : base(Tools.NewestPromtool, "git") => Skip ??= ToolFactAttribute.ExceptInCi(
         Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", $"{revision}:rules") ? null : "needs the full Git history");
 }
 
