@@ -16,13 +16,14 @@ groups:
   rules:
   # Warns if the p99 of a member's WAL fsyncs over 5m is above the threshold.
   # histogram_quantile() interpolates within buckets that double in size, so steady 17ms fsyncs give a p99 of 32ms. The guard makes sure that
-  # the latency is really above the threshold: over 1% of the fsyncs exceed the next bucket bound, or their mean exceeds the threshold.
+  # the latency is really above the threshold: the p99 reaches the next bucket bound, or the mean exceeds the threshold. The _sum and _count
+  # series for the mean are optional in all rules.
   - alert: EtcdWalFsyncSlow
     expr: |-
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025
           and (
-            0.99 * rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.032"}[5m])
+            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.032
               or rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
@@ -34,29 +35,27 @@ groups:
       summary: etcd member WAL fsync latency is high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 25ms).
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # In the last 90s, over 99.5% of the fsyncs were within the first bucket bound at or above the paging threshold, and their mean was not above
-  # that threshold. If 90s hold only one scrape, the last two are used. A disk that completes no fsync does not count as fast.
-  - record: instance:etcd_disk_wal_fsync:recently_fast
-    expr: |-
-      (rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[5m]))
-        / ignoring (le) (rate(etcd_disk_wal_fsync_duration_seconds_count[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_count[5m])) > 0.995
-        unless (rate(etcd_disk_wal_fsync_duration_seconds_sum[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[1m30s])
-          or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m])) > 0.5
-  # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, unless its recent fsyncs were fast (see above).
-  # The guard drops a p99 that is high only through interpolation, or because of a single hiccup, which stays in a 5m range for 5m. Its 90s are
-  # shorter than the "for" duration, and longer than a minute, so a disk that stalls every minute pages.
-  # The second "unless" is for rulers that add a label to recorded series. It applies only if no other member has the same job and instance.
+  # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
+  # for 5m, so one of these must hold too:
+  #   1. The slowest fsyncs of the last 90s reach the next bucket bound. The 90s are shorter than the "for" duration, and longer than a minute,
+  #      so a disk that stalls every minute pages. If they hold only one scrape, irate() uses the last two.
+  #   2. The mean since the previous scrape exceeds the threshold.
+  #   3. Several fsyncs were slow, and now none completes.
   - alert: EtcdWalFsyncSlow
     expr: |-
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
-          unless instance:etcd_disk_wal_fsync:recently_fast
-          unless on (job, instance) (instance:etcd_disk_wal_fsync:recently_fast and on (job, instance) count by (job, instance) (etcd_disk_wal_fsync_duration_seconds_count) == 1),
+          and (
+            histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.512
+              or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.5
+              or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[5m]) >= 2
+                and ignoring (le) irate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) == 0
+          ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
     keep_firing_for: 2m
@@ -66,9 +65,9 @@ groups:
       summary: etcd member WAL fsync latency is very high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 500ms).
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -77,7 +76,7 @@ groups:
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
           and (
-            0.99 * rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{le="0.032"}[5m])
+            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.032
               or rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
@@ -89,26 +88,21 @@ groups:
       summary: etcd member backend commit latency is high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 25ms).
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # The same as instance:etcd_disk_wal_fsync:recently_fast, for backend commits.
-  - record: instance:etcd_disk_backend_commit:recently_fast
-    expr: |-
-      (rate(etcd_disk_backend_commit_duration_seconds_bucket{le="0.256"}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{le="0.256"}[5m]))
-        / ignoring (le) (rate(etcd_disk_backend_commit_duration_seconds_count[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_count[5m])) > 0.995
-        unless (rate(etcd_disk_backend_commit_duration_seconds_sum[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count[1m30s])
-          or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m])) > 0.25
-  # Pages if the p99 of a member's backend commits over 5m is above the threshold, unless its recent commits were fast (see above).
-  # The guard drops a single hiccup, and steady 140ms commits, whose interpolated p99 is 255ms.
+  # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
+  # does not apply, because a quiet member may have nothing to commit.
   - alert: EtcdBackendCommitSlow
     expr: |-
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
-          unless instance:etcd_disk_backend_commit:recently_fast
-          unless on (job, instance) (instance:etcd_disk_backend_commit:recently_fast and on (job, instance) count by (job, instance) (etcd_disk_backend_commit_duration_seconds_count) == 1),
+          and (
+            histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.256
+              or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.25
+          ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
     keep_firing_for: 2m
@@ -118,9 +112,9 @@ groups:
       summary: etcd member backend commit latency is very high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 250ms).
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
@@ -131,8 +125,8 @@ groups:
   - alert: EtcdDiskStalled
     expr: |-
       label_replace(label_join(
-        increase(etcd_disk_wal_fsync_duration_seconds_count[2m]) == 0
-          and delta(etcd_server_proposals_committed_total[2m]) <= 0
+        delta(etcd_server_proposals_committed_total[2m]) <= 0
+          and ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[2m]) == 0
           and min_over_time(etcd_server_has_leader[2m]) == 1
           and on (job, cluster, etcd_cluster) delta(etcd_server_proposals_committed_total[2m]) > 0
           unless on (etcd_cluster, etcd_endpoint) last_over_time(etcd_probe_endpoint_cause_info{cause="entries_lost"}[2m]),
@@ -145,9 +139,9 @@ groups:
       summary: etcd member disk is stalled.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has completed no WAL fsync for 2 minutes while the cluster keeps committing. A disk write is likely blocked.
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q} and on (instance, etcd_cluster, diagnosis) etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint "unknown") | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Check the disk and the kernel log on its node, and run etcd-probe-exporter check.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdProbeBucketsMissing
@@ -164,7 +158,7 @@ groups:
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
         Do now: Enable classic histograms in the scrape job, as the runbook describes.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeBucketsMissing{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The 4m range is shorter than the "for" duration, so a single stall does not fire.
@@ -182,9 +176,9 @@ groups:
       summary: etcd leader is sending heartbeats late.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -193,7 +187,7 @@ groups:
       label_replace(label_join(
         histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
           and (
-            0.99 * rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > ignoring (le) rate(etcd_network_peer_round_trip_time_seconds_bucket{le="0.2048"}[5m])
+            histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) >= 0.2048
               or rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
@@ -205,9 +199,9 @@ groups:
       summary: etcd peer round-trip time is high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold 150ms).
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdWatchersSlow
@@ -225,7 +219,7 @@ groups:
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) has had slow watchers or pending watch events for 15 minutes (currently {{ $value | printf "%.0f" }}).
         Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchersSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # etcd reserves 150 file descriptors, and stops accepting clients when their connections use the rest. Every job has process_* metrics, so
@@ -244,7 +238,7 @@ groups:
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) is using {{ $value | humanizePercentage }} of the file descriptors available for client connections.
         Do now: Find the client that holds the most connections (ss -tn on the node), and fix it.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdOpenFilesHigh?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdOpenFilesHigh{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The series is created on the first failure, which increase() cannot detect.
@@ -261,9 +255,9 @@ groups:
       summary: etcd leader is failing to send a snapshot.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
@@ -281,7 +275,7 @@ groups:
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at {{ $value | humanizePercentage }} of its quota.
         Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseQuotaLow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if a member's database file has almost reached its quota. Skipped while the probe-based rule applies to the same endpoint.
@@ -300,7 +294,7 @@ groups:
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at {{ $value | humanizePercentage }} of its quota.
         Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Warns if the growth rates of both the last hour and the last 15m would reach the quota soon. Skipped if the exporter reports the quota.
@@ -318,9 +312,9 @@ groups:
     annotations:
       summary: etcd database is projected to reach its quota within hours.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached its quota{{ end }}.
         Do now: Find what fills the database, and stop its growth. Defragmentation frees only the unused space.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFillingUp{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
@@ -342,7 +336,7 @@ groups:
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
         Do now: Check that compaction runs. If it does, find the client whose data grows.
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseGrowing{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdDatabaseFragmented
@@ -360,8 +354,8 @@ groups:
       summary: etcd database is highly fragmented.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): only {{ $value | humanizePercentage }} of the database file is in use.
-        Do now: {{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
-      diagnosis: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "etcd:diagnosis:info{etcd_cluster=%q}" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'

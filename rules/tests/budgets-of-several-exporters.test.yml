@@ -8,12 +8,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 2+2x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 128+8x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x10 1+1x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+12x10 131+11x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+12x10 131+11x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
     promql_expr_test:
@@ -41,12 +41,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 2+2x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 128+8x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
     promql_expr_test:
@@ -58,12 +58,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x16 stale' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 12+12x5 stale' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 120x5 stale' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 120x5 stale' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 120x5 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x16 stale' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
     promql_expr_test:
@@ -75,13 +75,13 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 12+12x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 120x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 120x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 120x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x10 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="false",job="any",instance="a:10379"}', values: '_x11 655x14' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '_x9 0+12x16' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '_x9 0x16' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '_x9 0+12x16' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '_x9 0+12x16' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '_x9 0+12x16' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '_x9 540+60x16' }
     promql_expr_test:
@@ -93,12 +93,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 2+2x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c2",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
     promql_expr_test:
@@ -111,12 +111,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 2+2x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_revision{etcd_cluster="prod",cluster_id="c1",job="any",instance="a:10379"}', values: '5000+60x25' }
@@ -131,12 +131,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 2+2x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+2x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+2x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+2x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+2x25' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
     promql_expr_test:
@@ -149,12 +149,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="a:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="a:10379"}', values: '0x10 2+2x14' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="a:10379",le="+Inf"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="a:10379"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+60x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",job="any",instance="b:10379"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",job="any",instance="b:10379"}', values: '0x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="b:10379"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="b:10379",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",job="any",instance="b:10379"}', values: '0+12x10 130+10x14' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+60x25' }
     promql_expr_test:

@@ -112,33 +112,28 @@ tests:
               first_step: "Step of a."
               runbook_url: "http://a:10379/runbooks/EtcdTermDivergence?cluster=prod"
               dashboard_url: "http://a:10379/"
-  - name: 'An older exporter provides the step during an incident'
+  - name: 'An alert has only the current step, although earlier ones rank higher and have no staleness markers'
     interval: 15s
     input_series:
+      - { series: 'up{job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="prod",cause="down",first_step="Start member m0.",job="any",instance="a:10379"}', values: '1x32' }
+      - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 hangs.",first_step="Stop m0, now.",job="any",instance="a:10379"}', values: '_x8 5' }
+      - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is frozen.",first_step="Restart m0, now.",job="any",instance="a:10379"}', values: '_x9 4' }
+      - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="No quorum.",first_step="Read, then start.",job="any",instance="a:10379"}', values: '_x10 3x3' }
       - { series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
     alert_rule_test:
-      - eval_time: 5m
+      - eval_time: 3m
         alertname: EtcdTermDivergence
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
-              description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Start member m0."
-              diagnosis: ""
-              first_step: "Start member m0."
+              description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Read, then start."
+              diagnosis: "No quorum."
+              first_step: "Read, then start."
               runbook_url: "http://a:10379/runbooks/EtcdTermDivergence?cluster=prod"
               dashboard_url: "http://a:10379/"
-  - name: 'A step that is no diagnosis is not used'
-    interval: 15s
-    input_series:
-      - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="prod",cause="backup_old",first_step="Take a backup.",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="put",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+15x32' }
-      - { series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
-    alert_rule_test:
-      - eval_time: 5m
+      - eval_time: 4m
         alertname: EtcdTermDivergence
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
@@ -149,6 +144,12 @@ tests:
               first_step: ""
               runbook_url: "http://a:10379/runbooks/EtcdTermDivergence?cluster=prod"
               dashboard_url: "http://a:10379/"
+    promql_expr_test:
+      - expr: 'max by (first_step) (etcd:diagnosis:info)'
+        eval_time: 2m30s
+        exp_samples:
+          - { labels: '{first_step="Read, then start."}', value: 3 }
+          - { labels: '{first_step="Restart m0, now."}', value: 0 }
   - name: 'An alert without a cluster label links to any exporter, but takes no diagnosis'
     interval: 15s
     input_series:
@@ -174,14 +175,14 @@ tests:
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="Violation.",first_step="Back up.",job="any",instance="x:10379"}', values: '_x4 6x3 stale' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m2 is down.",first_step="Start m2.",job="any",instance="y:10379"}', values: '5x16' }
     promql_expr_test:
-      - expr: 'group by (first_step) (etcd:diagnosis:info)'
+      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 45s
         exp_samples:
           - { labels: '{first_step="Start m2."}', value: 1 }
-      - expr: 'group by (first_step) (etcd:diagnosis:info)'
+      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 1m
         exp_samples:
           - { labels: '{first_step="Back up."}', value: 1 }
-      - expr: 'group by (first_step) (etcd:diagnosis:info)'
+      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 3m
         exp_samples: []

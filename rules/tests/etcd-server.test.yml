@@ -384,13 +384,13 @@ tests:
   - name: 'EtcdDiskStalled fires when fsyncs stop on one member while the cluster commits'
     interval: 15s
     input_series:
-      - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'
+      - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",le="+Inf"}'
         values: '0+10x20 200+0x80 200+10x100'
       - series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}'
         values: '0+10x20 200+0x80 1000+10x100'
       - series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}'
         values: '1x200'
-      - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}'
+      - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",le="+Inf"}'
         values: '0+10x200'
       - series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}'
         values: '0+10x200'
@@ -415,13 +415,13 @@ tests:
   - name: 'EtcdDiskStalled does not fire for a member that reports no leader'
     interval: 15s
     input_series:
-      - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'
+      - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",le="+Inf"}'
         values: '0+10x20 200+0x80 200+10x100'
       - series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}'
         values: '0+10x20 200+0x80 1000+10x100'
       - series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}'
         values: '1x20 0x180'
-      - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}'
+      - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",le="+Inf"}'
         values: '0+10x200'
       - series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}'
         values: '0+10x200'
@@ -433,13 +433,13 @@ tests:
   - name: 'EtcdDiskStalled does not fire while the cluster commits nothing, even if another cluster commits'
     interval: 15s
     input_series:
-      - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'
+      - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",le="+Inf"}'
         values: '0+10x20 200+0x80 200+10x100'
       - series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}'
         values: '0+10x20 200+0x80 1000+10x100'
       - series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}'
         values: '1x200'
-      - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}'
+      - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",le="+Inf"}'
         values: '0+10x200'
       - series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}'
         values: '0+10x20 200+0x180'

@@ -7,17 +7,17 @@ tests:
     interval: 1m
     input_series:
       # Twelve puts per minute. In prod, one in sixty is slow for four hours. In the other cluster, three are slow in two hours.
-      - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",instance="x:10379",job="any",le="+Inf"}'
         values: '0+12x600'
       - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
         values: '0+12x600'
-      - series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="prod",operation="put",le="0.5",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",instance="x:10379",job="any"}'
         values: '0+11.8x240 2844+12x360'
-      - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="other",operation="put",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="other",instance="x:10379",job="any",le="+Inf"}'
         values: '0+12x600'
       - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="other",operation="put",instance="x:10379",job="any"}'
         values: '0+12x600'
-      - series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="other",operation="put",le="0.5",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="other",le="0.5",instance="x:10379",job="any"}'
         values: '0+12x120 1449+12x480'
     alert_rule_test:
       - eval_time: 30m
@@ -38,11 +38,11 @@ tests:
   - name: 'A 10% rate of slow writes pages within an hour and resolves'
     interval: 1m
     input_series:
-      - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",instance="x:10379",job="any",le="+Inf"}'
         values: '0+12x600'
       - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
         values: '0+12x600'
-      - series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="prod",operation="put",le="0.5",instance="x:10379",job="any"}'
+      - series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",le="0.5",instance="x:10379",job="any"}'
         values: '0+12x120 1450.8+10.8x99 2532+12x379'
     alert_rule_test:
       - eval_time: 2h6m

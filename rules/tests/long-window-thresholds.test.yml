@@ -86,36 +86,36 @@ tests:
   - name: 'EtcdWriteLatencyBudgetBurn: critical above 1.44% over both 1h and 5m, with at least three slow writes'
     interval: 1m
     input_series:
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="hour",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hour",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="hour",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="hour",operation="put",le="0.5",job="any",instance="x"}', values: '0+49.3x100 4977.5+47.5x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="hour",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hour",le="0.5",job="any",instance="x"}', values: '0+49.3x100 4977.5+47.5x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hour",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="hour",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="hour",operation="put",le="0.5",job="any",instance="y"}', values: '0+49.3x100 4977.5+47.5x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in an hour",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hour",le="0.5",job="any",instance="y"}', values: '0+49.3x100 4977.5+47.5x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in an hour",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in an hour",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in an hour",operation="put",le="0.5",job="any",instance="x"}', values: '0+49.6x100 5007.5+47.5x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in an hour",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in an hour",le="0.5",job="any",instance="x"}', values: '0+49.6x100 5007.5+47.5x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in an hour",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in an hour",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in an hour",operation="put",le="0.5",job="any",instance="y"}', values: '0+49.6x100 5007.5+47.5x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in an hour",le="0.5",job="any",instance="y"}', values: '0+49.6x100 5007.5+47.5x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="minutes",operation="put",le="0.5",job="any",instance="x"}', values: '0+47.5x100 4799.15+49.15x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",le="0.5",job="any",instance="x"}', values: '0+47.5x100 4799.15+49.15x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="minutes",operation="put",le="0.5",job="any",instance="y"}', values: '0+47.5x100 4799.15+49.15x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",le="0.5",job="any",instance="y"}', values: '0+47.5x100 4799.15+49.15x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="x"}', values: '0+47.5x100 4799.4+49.4x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",le="0.5",job="any",instance="x"}', values: '0+47.5x100 4799.4+49.4x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="y"}', values: '0+47.5x100 4799.4+49.4x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",le="0.5",job="any",instance="y"}', values: '0+47.5x100 4799.4+49.4x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="few",job="any",instance="x",le="+Inf"}', values: '0+12x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="x"}', values: '0+11.2x200' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+4x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="few",le="0.5",job="any",instance="x"}', values: '0+11.2x200' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="too few",job="any",instance="x",le="+Inf"}', values: '0+4x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+4x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="x"}', values: '0+3.6x200' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="too few",le="0.5",job="any",instance="x"}', values: '0+3.6x200' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="critical"}) > bool 0'
         eval_time: 1h48m
@@ -126,12 +126,12 @@ tests:
   - name: 'EtcdWriteLatencyBudgetBurn: critical after two minutes'
     interval: 1m
     input_series:
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="sudden",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="sudden",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="sudden",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="sudden",operation="put",le="0.5",job="any",instance="x"}', values: '0+50x100 5025+25x99' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="sudden",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="sudden",le="0.5",job="any",instance="x"}', values: '0+50x100 5025+25x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="sudden",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="sudden",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="sudden",operation="put",le="0.5",job="any",instance="y"}', values: '0+50x100 5025+25x99' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="sudden",le="0.5",job="any",instance="y"}', values: '0+50x100 5025+25x99' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="critical"}) > bool 0'
         eval_time: 1h43m
@@ -142,36 +142,36 @@ tests:
   - name: 'EtcdWriteLatencyBudgetBurn: warning above 0.6% over both 6h and 30m, after 15 minutes'
     interval: 1m
     input_series:
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="hours",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hours",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="hours",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="hours",operation="put",le="0.5",job="any",instance="x"}', values: '0+49.75x90 4526.75+49.25x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="hours",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hours",le="0.5",job="any",instance="x"}', values: '0+49.75x90 4526.75+49.25x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hours",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="hours",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="hours",operation="put",le="0.5",job="any",instance="y"}', values: '0+49.75x90 4526.75+49.25x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in hours",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="hours",le="0.5",job="any",instance="y"}', values: '0+49.75x90 4526.75+49.25x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in hours",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in hours",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in hours",operation="put",le="0.5",job="any",instance="x"}', values: '0+49.85x90 4536.1+49.6x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in hours",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in hours",le="0.5",job="any",instance="x"}', values: '0+49.85x90 4536.1+49.6x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in hours",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in hours",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in hours",operation="put",le="0.5",job="any",instance="y"}', values: '0+49.85x90 4536.1+49.6x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in hours",le="0.5",job="any",instance="y"}', values: '0+49.85x90 4536.1+49.6x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="minutes",operation="put",le="0.5",job="any",instance="x"}', values: '0+49x90 4459.65+49.65x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",le="0.5",job="any",instance="x"}', values: '0+49x90 4459.65+49.65x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="minutes",operation="put",le="0.5",job="any",instance="y"}', values: '0+49x90 4459.65+49.65x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="minutes",le="0.5",job="any",instance="y"}', values: '0+49x90 4459.65+49.65x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",job="any",instance="x",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in minutes",operation="put",job="any",instance="x"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="x"}', values: '0+49x90 4459.75+49.75x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",le="0.5",job="any",instance="x"}', values: '0+49x90 4459.75+49.75x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",job="any",instance="y",le="+Inf"}', values: '0+50x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="less in minutes",operation="put",job="any",instance="y"}', values: '0+50x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="less in minutes",operation="put",le="0.5",job="any",instance="y"}', values: '0+49x90 4459.75+49.75x199' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="less in minutes",le="0.5",job="any",instance="y"}', values: '0+49x90 4459.75+49.75x199' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="few",job="any",instance="x",le="+Inf"}', values: '0+12x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="few",operation="put",job="any",instance="x"}', values: '0+12x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="few",operation="put",le="0.5",job="any",instance="x"}', values: '0+11.8x300' }
-      - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+2x400' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="few",le="0.5",job="any",instance="x"}', values: '0+11.8x300' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="too few",job="any",instance="x",le="+Inf"}', values: '0+2x400' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="too few",operation="put",job="any",instance="x"}', values: '0+2x400' }
-      - { series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="too few",operation="put",le="0.5",job="any",instance="x"}', values: '0+1.9x300' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="too few",le="0.5",job="any",instance="x"}', values: '0+1.9x300' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="warning"}) > bool 0'
         eval_time: 1h52m

@@ -25,7 +25,8 @@ tests:
     input_series:
       - { series: 'up{job="any",instance="a:10379"}', values: '1x15' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="m0:2379",job="any",instance="a:10379"}', values: '1x15' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x10 10 stale' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x10 10 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+60x9 stale 660+60x4' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x10 595 stale' }
     promql_expr_test:
@@ -61,7 +62,8 @@ tests:
     input_series:
       - { series: 'up{job="any",instance="a:10379"}', values: '1x15' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="m0:2379",job="any",instance="a:10379"}', values: '1x15' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x10 0+60x5' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x10 1+60x5' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+60x9 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x10 595x5' }
     promql_expr_test:

@@ -176,14 +176,14 @@ tests:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="y:10379",source="configured"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="y:10379",source="configured"}', values: '1x400' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="other",instance="x:10379",source="configured"}', values: '1x400' }
-      - { series: 'etcd_probe_duration_seconds_count{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="put"}', values: '0+100x400' }
-      - { series: 'etcd_probe_duration_seconds_bucket{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",operation="put",le="0.1"}', values: '0+94x400' }
-      - { series: 'etcd_probe_duration_seconds_count{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="y:10379",operation="put"}', values: '0+200x400' }
-      - { series: 'etcd_probe_duration_seconds_bucket{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="y:10379",operation="put",le="0.1"}', values: '0+200x400' }
-      - { series: 'etcd_probe_duration_seconds_count{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",operation="put"}', values: '0+100x400' }
-      - { series: 'etcd_probe_duration_seconds_bucket{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",operation="put",le="0.1"}', values: '0+96x400' }
-      - { series: 'etcd_probe_duration_seconds_count{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="y:10379",operation="put"}', values: '0+200x400' }
-      - { series: 'etcd_probe_duration_seconds_bucket{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="y:10379",operation="put",le="0.1"}', values: '0+200x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",le="0.1"}', values: '0+94x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="y:10379",le="+Inf"}', values: '0+200x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="y:10379",le="0.1"}', values: '0+200x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",le="0.1"}', values: '0+96x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="y:10379",le="+Inf"}', values: '0+200x400' }
+      - { series: 'etcd_probe_put_excess_seconds_bucket{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="y:10379",le="0.1"}', values: '0+200x400' }
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdProbeSlowWrites",alertstate="firing"}) > bool 0'
         eval_time: 20m

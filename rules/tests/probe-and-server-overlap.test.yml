@@ -7,13 +7,13 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '1x80' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '0+20x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379",le="+Inf"}', values: '0+20x80' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '0+20x80' }
       - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379"}', values: '1x80' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379"}', values: '90x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379",le="+Inf"}', values: '90x80' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379"}', values: '90x80' }
       - { series: 'etcd_server_has_leader{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379"}', values: '1x80' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379"}', values: '90x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379",le="+Inf"}', values: '90x80' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379"}', values: '90x80' }
       - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="b:2379",cause="entries_lost"}', values: '1x80' }
       - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="d:2379",cause="disk_hangs"}', values: '1x80' }

@@ -345,37 +345,37 @@ tests:
   - name: 'EtcdDiskStalled: fires when fsyncs stop while the same cluster, by any cluster label, commits at least one proposal'
     interval: 15s
     input_series:
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="cluster-hung:1",job="etcd",cluster="one",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-fine:1",job="etcd",cluster="one"}', values: '0+1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="cluster-fine:1",job="etcd",cluster="one",le="+Inf"}', values: '0+1x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="cluster-fine:1",job="etcd",cluster="one"}', values: '0+.12x400' }
       - { series: 'etcd_server_has_leader{instance="cluster-fine:1",job="etcd",cluster="one"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-first:1",job="etcd",cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="cluster-first:1",job="etcd",cluster="idle",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="cluster-first:1",job="etcd",cluster="idle"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="cluster-first:1",job="etcd",cluster="idle"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-second:1",job="etcd",cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="cluster-second:1",job="etcd",cluster="idle",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="cluster-second:1",job="etcd",cluster="idle"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="cluster-second:1",job="etcd",cluster="idle"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one"}', values: '0+1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one",le="+Inf"}', values: '0+1x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one"}', values: '0+.12x400' }
       - { series: 'etcd_server_has_leader{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="x:1",job="etcd",cluster="through",etcd_member="m1"}', values: '7x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="x:1",job="etcd",cluster="through",etcd_member="m1",le="+Inf"}', values: '7x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="x:1",job="etcd",cluster="through",etcd_member="m1"}', values: '7x400' }
       - { series: 'etcd_server_has_leader{instance="x:1",job="etcd",cluster="through",etcd_member="m1"}', values: '0x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="x:1",job="etcd",cluster="through",etcd_member="m2"}', values: '0+1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="x:1",job="etcd",cluster="through",etcd_member="m2",le="+Inf"}', values: '0+1x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="x:1",job="etcd",cluster="through",etcd_member="m2"}', values: '0+1x400' }
       - { series: 'etcd_server_has_leader{instance="x:1",job="etcd",cluster="through",etcd_member="m2"}', values: '1x400' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="x:1",job="more",cluster="through",etcd_member="m1"}', values: '0+1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="x:1",job="more",cluster="through",etcd_member="m1",le="+Inf"}', values: '0+1x400' }
       - { series: 'etcd_server_proposals_committed_total{instance="x:1",job="more",cluster="through",etcd_member="m1"}', values: '0+1x400' }
       - { series: 'etcd_server_has_leader{instance="x:1",job="more",cluster="through",etcd_member="m1"}', values: '1x400' }
     promql_expr_test:
@@ -395,10 +395,10 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x80' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}', values: '2x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",le="+Inf"}', values: '2x80' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}', values: '0+20x80' }
       - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379"}', values: '1x80' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}', values: '2x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",le="+Inf"}', values: '2x80' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}', values: '90x80' }
     promql_expr_test:
       - expr: 'count by (instance) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
@@ -409,10 +409,10 @@ tests:
     interval: 1m
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x10 0x9 1x20' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}', values: '0+10x10 100x10 110+10x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",le="+Inf"}', values: '0+10x10 100x10 110+10x20' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}', values: '0+10x10 100x10 110+10x20' }
       - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379"}', values: '1x42' }
-      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}', values: '0+10x42' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",le="+Inf"}', values: '0+10x42' }
       - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}', values: '0+10x42' }
     promql_expr_test:
       - expr: 'ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}'

@@ -320,7 +320,8 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="m0:2379",job="any",instance="a:10379"}', values: '1x36' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 0+15x24' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 1+15x24' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+15x11 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x12 175x24' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="m0:2379",state="read_stalled",job="any",instance="a:10379"}', values: '0x11 1x24' }
@@ -348,7 +349,8 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="m0:2379",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 0+15x20' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 1+15x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+15x11 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x12 175x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="get",cluster_id="c1",member_id="m0",working="true",job="any",instance="b:10379"}', values: '0+15x32' }
@@ -369,7 +371,8 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 0+15x20' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 1+15x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+15x11 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x12 175x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",operation="put",cluster_id="c1",member_id="m1",working="true",job="any",instance="b:10379"}', values: '0+15x32' }
@@ -391,7 +394,8 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="m0:2379",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 0+15x20' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",kind="disk",job="any",instance="a:10379"}', values: '_x12 1+15x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+15x11 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x12 175x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="put",cluster_id="c2",member_id="m0",working="true",job="any",instance="b:10379"}', values: '0+15x32' }
@@ -412,11 +416,12 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",job="any",instance="a:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",kind="disk",job="any",instance="a:10379"}', values: '_x12 0+15x20' }
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x60' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",kind="disk",job="any",instance="a:10379"}', values: '_x12 1+15x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",operation="put",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+15x11 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",operation="put",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x12 175x20' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",job="any",instance="b:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",kind="disk",job="any",instance="b:10379"}', values: '_x12 0+15x20' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",kind="disk",job="any",instance="b:10379"}', values: '_x12 1+15x20' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",operation="put",cluster_id="c1",member_id="m1",working="true",job="any",instance="b:10379"}', values: '0+15x11 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="unix:///run/etcd.sock",operation="put",cluster_id="c1",member_id="m1",working="false",job="any",instance="b:10379"}', values: '_x12 175x20' }
     promql_expr_test:

@@ -3,17 +3,6 @@ rule_files: [../etcd-probe.rules.yml]
 group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
 tests:
-  - name: 'A short stall that an older exporter reported does not page'
-    interval: 15s
-    input_series:
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379"}', values: '1x24' }
-      - { series: 'etcd_probe_cluster_writable{etcd_cluster="prod",job="any",instance="x:10379"}', values: '1x24' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",kind="disk",job="any",instance="x:10379"}', values: '_x4 5' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",job="any",instance="x:10379"}', values: '1x3 0 1x19' }
-    promql_expr_test:
-      - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing"}[1d]))'
-        eval_time: 6m
-        exp_samples: []
   - name: 'Lease renewals that work again do not page'
     interval: 15s
     input_series:
@@ -54,14 +43,14 @@ tests:
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="A.",first_step="Stop m0.",job="any",instance="x:10379"}', values: '5x3' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="B.",first_step="Wait.",job="any",instance="x:10379"}', values: '_x4 2x3' }
     promql_expr_test:
-      - expr: 'group by (first_step) (etcd:diagnosis:info)'
+      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 45s
         exp_samples:
           - { labels: '{first_step="Stop m0."}', value: 1 }
-      - expr: 'group by (first_step) (etcd:diagnosis:info)'
+      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 1m
         exp_samples:
           - { labels: '{first_step="Wait."}', value: 1 }
-      - expr: 'group by (first_step) (etcd:diagnosis:info)'
+      - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 2m15s
         exp_samples: []

@@ -40,11 +40,11 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="ended",operation="put",job="any",instance="x"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="ended",operation="put",reason="timeout",job="any",instance="x"}', values: '0x4 12x20' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="ended",job="any",instance="x"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="ended",job="any",instance="x",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="ended",le="0.5",job="any",instance="x"}', values: '0+12x4 48+12x20' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="continues",operation="put",job="any",instance="x"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="continues",operation="put",reason="timeout",job="any",instance="x"}', values: '0x4 6+6x20' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="continues",job="any",instance="x"}', values: '0+12x25' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="continues",job="any",instance="x",le="+Inf"}', values: '0+12x25' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="continues",le="0.5",job="any",instance="x"}', values: '0+12x4 54+6x20' }
     promql_expr_test:
       - expr: 'group by (alertname, etcd_cluster) (last_over_time(ALERTS{alertname=~"EtcdWrite.*BudgetBurn",alertstate="firing",severity="critical"}[1h]))'
@@ -57,11 +57,11 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="ended",operation="put",job="any",instance="x"}', values: '0+12x30' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="ended",operation="put",reason="timeout",job="any",instance="x"}', values: '0x4 12x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="ended",job="any",instance="x"}', values: '0+12x30' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="ended",job="any",instance="x",le="+Inf"}', values: '0+12x30' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="ended",le="0.5",job="any",instance="x"}', values: '0+12x4 48+12x25' }
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="continues",operation="put",job="any",instance="x"}', values: '0+12x30' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="continues",operation="put",reason="timeout",job="any",instance="x"}', values: '0x4 6+6x25' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="continues",job="any",instance="x"}', values: '0+12x30' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="continues",job="any",instance="x",le="+Inf"}', values: '0+12x30' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="continues",le="0.5",job="any",instance="x"}', values: '0+12x4 54+6x25' }
     promql_expr_test:
       - expr: 'group by (alertname, etcd_cluster) (last_over_time(ALERTS{alertname=~"EtcdWrite.*BudgetBurn",alertstate="firing",severity="warning"}[1h]))'
@@ -74,7 +74,7 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",job="any",instance="x",operation="put"}', values: '0+3x62' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",job="any",instance="x",operation="put",reason="timeout"}', values: '0x8 2x8 4x8 6x8 8x8 10x8 12x8' }
-      - { series: 'etcd_probe_cluster_put_excess_seconds_count{etcd_cluster="prod",job="any",instance="x"}', values: '0+3x62' }
+      - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="x",le="+Inf"}', values: '0+3x62' }
       - { series: 'etcd_probe_cluster_put_excess_seconds_bucket{etcd_cluster="prod",job="any",instance="x",le="0.5"}', values: '0+3x8 25+3x8 50+3x8 75+3x8 100+3x8 125+3x8 150+3x8' }
     promql_expr_test:
       - expr: 'group by (alertname) (ALERTS{alertstate="firing",severity="critical"})'

@@ -22,7 +22,6 @@ tests:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="in_flight-4s:2379",job="any",instance="x:10379"}', values: '1x32' }
       - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="in_flight-4s:2379",kind="in_flight",job="any",instance="x:10379"}', values: '0x3 4x28' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",state="write_stalled",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",where="backend",job="any",instance="x:10379"}', values: '1x32' }
     promql_expr_test:
       - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdEndpointWriteStalled"}[1d]))'
         eval_time: 1m45s
@@ -71,61 +70,11 @@ tests:
         eval_time: 2m
         exp_samples:
           - { labels: '{etcd_cluster="up"}', value: 1 }
-  - name: 'The same kinds page with an exporter before 1.2'
-    interval: 15s
-    input_series:
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="disk:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="disk:2379",kind="disk",job="any",instance="x:10379"}', values: '_x4 0+15x28' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="apply:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="apply:2379",kind="apply",job="any",instance="x:10379"}', values: '_x4 0+15x28' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="other:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="other:2379",kind="other",job="any",instance="x:10379"}', values: '_x4 0+15x28' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="recurring:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="recurring:2379",kind="recurring",job="any",instance="x:10379"}', values: '_x4 0+15x28' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",kind="defragmentation",job="any",instance="x:10379"}', values: '_x4 0+15x28' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="in_flight-3s:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="in_flight-3s:2379",kind="in_flight",job="any",instance="x:10379"}', values: '3x32' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="in_flight-4s:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="in_flight-4s:2379",kind="in_flight",job="any",instance="x:10379"}', values: '_x4 4x28' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",state="write_stalled",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",where="backend",job="any",instance="x:10379"}', values: '1x32' }
-    promql_expr_test:
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdEndpointWriteStalled"}[1d]))'
-        eval_time: 1m45s
-        exp_samples: []
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdEndpointWriteStalled"}[1d]))'
-        eval_time: 2m
-        exp_samples:
-          - { labels: '{node="apply"}', value: 1 }
-          - { labels: '{node="disk"}', value: 1 }
-          - { labels: '{node="in_flight-4s"}', value: 1 }
-          - { labels: '{node="other"}', value: 1 }
-          - { labels: '{node="recurring"}', value: 1 }
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdEndpointWriteStalled"}[1d]))'
-        eval_time: 8m
-        exp_samples:
-          - { labels: '{node="apply"}', value: 1 }
-          - { labels: '{node="disk"}', value: 1 }
-          - { labels: '{node="in_flight-4s"}', value: 1 }
-          - { labels: '{node="other"}', value: 1 }
-          - { labels: '{node="recurring"}', value: 1 }
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdDiskStalled"}[1d]))'
-        eval_time: 1m15s
-        exp_samples: []
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdDiskStalled"}[1d]))'
-        eval_time: 1m30s
-        exp_samples:
-          - { labels: '{node="disk"}', value: 1 }
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdDiskStalled"}[1d]))'
-        eval_time: 8m
-        exp_samples:
-          - { labels: '{node="disk"}', value: 1 }
   - name: 'The description names the state apply_stalled, and the alert resolves'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",kind="apply",job="any",instance="x:10379"}', values: '0+15x9 stale' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",kind="apply",job="any",instance="x:10379"}', values: '1+15x9 stale' }
     alert_rule_test:
       - eval_time: 2m
         alertname: EtcdEndpointWriteStalled
@@ -144,7 +93,7 @@ tests:
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",kind="other",job="any",instance="x:10379"}', values: '0+15x9 stale' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",kind="other",job="any",instance="x:10379"}', values: '1+15x9 stale' }
     alert_rule_test:
       - eval_time: 2m
         alertname: EtcdEndpointWriteStalled
@@ -159,32 +108,19 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 5m
         alertname: EtcdEndpointWriteStalled
-  - name: 'With an older exporter, the stall location or the state alone pages'
+  - name: 'The state pages only with an exporter before 1.2, which does not report the kind of a stall'
     interval: 15s
     input_series:
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="log:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="log:2379",where="log",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="disk:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="disk:2379",where="disk",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="backend:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="backend:2379",where="backend",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="defragmentation:2379",where="defragmentation",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="state:2379",job="any",instance="x:10379"}', values: '1x32' }
-      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="state:2379",state="apply_stalled",job="any",instance="x:10379"}', values: '1x32' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="older:2379",job="any",instance="x:10379"}', values: '1x32' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="older:2379",state="apply_stalled",job="any",instance="x:10379"}', values: '1x32' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="current:2379",job="any",instance="y:10379"}', values: '1x32' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="current:2379",state="apply_stalled",job="any",instance="y:10379"}', values: '1x32' }
+      - { series: 'etcd_probe_endpoint_write_stall_seconds{etcd_cluster="prod",etcd_endpoint="current:2379",kind="defragmentation",job="any",instance="y:10379"}', values: '1+15x32' }
     promql_expr_test:
       - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdEndpointWriteStalled"}[1d]))'
         eval_time: 1m
         exp_samples:
-          - { labels: '{node="backend"}', value: 1 }
-          - { labels: '{node="disk"}', value: 1 }
-          - { labels: '{node="log"}', value: 1 }
-          - { labels: '{node="state"}', value: 1 }
-      - expr: 'group by (node) (last_over_time(ALERTS{alertstate="firing",alertname="EtcdDiskStalled"}[1d]))'
-        eval_time: 1m
-        exp_samples:
-          - { labels: '{node="disk"}', value: 1 }
-          - { labels: '{node="log"}', value: 1 }
+          - { labels: '{node="older"}', value: 1 }
   - name: 'A member without a leader warns if the exporter cannot tell whether the cluster has one'
     interval: 15s
     input_series:

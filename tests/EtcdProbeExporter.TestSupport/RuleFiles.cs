@@ -7,12 +7,14 @@ internal static class RuleFiles
 {
     public static string RulesDirectory { get; } = Path.Combine(Repository.Root, "rules");
 
+    public static string MinimalRulesPath { get; } = Path.Combine(RulesDirectory, "minimal.yml");
+
     public static IReadOnlyList<Rule> Alerts { get; } = [.. ReadAll().Where(r => r.Alert.Length > 0)];
 
     public static IEnumerable<Rule> ReadAll() =>
         Directory.GetFiles(RulesDirectory, "*.rules.yml").Order(StringComparer.Ordinal).SelectMany(ReadFile);
 
-    private static IEnumerable<Rule> ReadFile(string file)
+    public static IEnumerable<Rule> ReadFile(string file)
     {
         var yaml = new YamlStream();
         using var reader = new StreamReader(file);
@@ -23,7 +25,7 @@ internal static class RuleFiles
             from rule in ((YamlSequenceNode)ruleGroup["rules"]).Cast<YamlMappingNode>()
             select new Rule(
                 Path.GetFileName(file), GetString(rule, "alert"), GetString(rule, "expr"), GetMapping(rule, "labels"),
-                GetMapping(rule, "annotations"), ruleGroup["name"].ToString());
+                GetMapping(rule, "annotations"), ruleGroup["name"].ToString(), GetString(rule, "for"));
     }
 
     private static string GetString(YamlMappingNode node, string key) =>
@@ -35,5 +37,5 @@ internal static class RuleFiles
 
     internal sealed record Rule(
         string File, string Alert, string Expression, IReadOnlyDictionary<string, string> Labels,
-        IReadOnlyDictionary<string, string> Annotations, string Group);
+        IReadOnlyDictionary<string, string> Annotations, string Group, string For);
 }

@@ -12,6 +12,8 @@ namespace EtcdProbeExporter.Harness.Alerting;
 internal static partial class AcceleratedRules
 {
     public const int DefaultFactor = 20;
+    public const string FullSet = "*.rules.yml";
+    public const string MinimalSet = "minimal.yml";
 
     private static readonly string RulesDirectory = Path.Combine(Repository.Root, "rules");
 
@@ -22,14 +24,15 @@ internal static partial class AcceleratedRules
     /// could page. An example is a raft index that stops advancing just before an election. If a minimum is set, offsets are not changed.
     /// </param>
     /// <param name="factor">The factor by which durations are divided.</param>
-    public static string Write(string directory, TimeSpan minDuration = default, int factor = DefaultFactor)
+    /// <param name="files">The pattern that selects the rule set.</param>
+    public static string Write(string directory, TimeSpan minDuration = default, int factor = DefaultFactor, string files = FullSet)
     {
-        foreach (var file in Directory.GetFiles(RulesDirectory, "*.rules.yml"))
+        foreach (var file in Directory.GetFiles(RulesDirectory, files))
         {
             File.WriteAllText(Path.Combine(directory, Path.GetFileName(file)), Accelerate(File.ReadAllText(file), minDuration, factor));
         }
 
-        return Path.Combine(directory, "*.rules.yml");
+        return Path.Combine(directory, files);
     }
 
     public static string CreateAlertmanagerConfig(string receiverUrl) => GroupIntervalRegex()

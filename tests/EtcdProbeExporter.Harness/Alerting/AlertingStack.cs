@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Harness.Alerting;
 
 /// <summary>
 /// Runs a complete alerting pipeline: three etcd members, the exporter, Prometheus with accelerated versions of the shipped rules,
-/// Alertmanager with the shipped configuration, and a webhook receiver. The stack is ready once the watchdog alert reaches the receiver.
+/// Alertmanager with the shipped configuration, and a webhook receiver.
 /// </summary>
 internal sealed class AlertingStack : IAsyncDisposable
 {
@@ -99,7 +99,7 @@ internal sealed class AlertingStack : IAsyncDisposable
         Receiver = Add(await WebhookReceiver.StartAsync());
         var configuration = AcceleratedRules.CreateAlertmanagerConfig(Receiver.Url);
         var port = Add(await AlertmanagerProcess.StartAsync(options.Inbox?.Connect(configuration) ?? configuration)).Port;
-        var rules = AcceleratedRules.Write(_directory.FullName, options.MinForDuration, options.SpeedupFactor);
+        var rules = AcceleratedRules.Write(_directory.FullName, options.MinForDuration, options.SpeedupFactor, options.RuleSet);
         var prometheus = $$"""
             global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
             rule_files: ['{{rules}}']
@@ -113,11 +113,15 @@ internal sealed class AlertingStack : IAsyncDisposable
         Prometheus = Add(options.UseVictoriaMetrics
             ? await PrometheusProcess.StartVictoriaMetricsAsync(prometheus, rules, $"http://127.0.0.1:{port}")
             : await PrometheusProcess.StartAsync(prometheus));
-        await Condition.EventuallyAsync(
-            () => Task.FromResult(Receiver.GetDeliveredNames("watchdog")),
-            names => names.Contains("EtcdProbeWatchdog"),
-            WaitTimeout,
-            "the watchdog alert is delivered");
+        if (options.RuleSet == AcceleratedRules.FullSet)
+        {
+            await Condition.EventuallyAsync(
+                () => Task.FromResult(Receiver.GetDeliveredNames("watchdog")),
+                names => names.Contains("EtcdProbeWatchdog"),
+                WaitTimeout,
+                "the watchdog alert is delivered");
+        }
+
         await Condition.EventuallyAsync(
             () => Prometheus.QueryAsync("count_over_time(etcd_disk_wal_fsync_duration_seconds_count[20s]) > 12"),
             members => members.Count == Etcd.Members.Count + options.Learners.Count,
@@ -140,6 +144,9 @@ internal sealed record AlertingOptions
 
     /// <summary>Whether to run VictoriaMetrics and vmalert instead of Prometheus.</summary>
     public bool UseVictoriaMetrics { get; init; }
+
+    /// <summary>The pattern that selects the rule files.</summary>
+    public string RuleSet { get; init; } = AcceleratedRules.FullSet;
 
     /// <summary>The factor by which the durations in the shipped rules are divided.</summary>
     public int SpeedupFactor { get; init; } = AcceleratedRules.DefaultFactor;

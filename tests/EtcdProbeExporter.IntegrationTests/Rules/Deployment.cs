@@ -50,6 +50,7 @@ internal sealed record Deployment(string Name, params string[] Exporters)
         Sidecars,
         WithoutMemberMetrics,
         OneExporter with { Name = "members that share an instance label", Edit = RecordingEdits.WithSharedMemberInstance },
+        OneExporter with { Name = "buckets only", Edit = RecordingEdits.WithBucketsOnly },
         OneExporter with
         {
             Name = "two rule sets",

@@ -39,6 +39,10 @@ internal static class RecordingEdits
                 """instance="localhost:2381"$1,machine="""),
         });
 
+    /// <summary>Drops the other series of each histogram, as the keep-list of OpenShift's minimal collection profile does.</summary>
+    public static IEnumerable<RecordedSeries> WithBucketsOnly(this IEnumerable<RecordedSeries> recorded) =>
+        recorded.Where(series => !Regex.IsMatch(series.Metric, "_(count|sum)$"));
+
     public static IEnumerable<RecordedSeries> WithTeam(this IEnumerable<RecordedSeries> recorded, string team) =>
         recorded.Select(series => series.Replace("{job=", $"{{team=\"{team}\",job="));
 

@@ -9,20 +9,34 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// <summary>Evaluates rule files over recorded series with promtool.</summary>
 internal static partial class RecordingReplay
 {
+    /// <summary>An alert that always fires, which shows that promtool has evaluated the rules.</summary>
+    private const string ControlRules = """
+        groups:
+          - name: control
+            rules:
+              - alert: Control
+                expr: vector(1)
+                labels: { severity: none }
+                annotations: { description: The rules were evaluated. }
+        """;
+
+    /// <summary>Returns the files of the full rule set in a directory.</summary>
+    public static IEnumerable<string> GetFullRules(string directory) =>
+        Directory.GetFiles(directory, "*.rules.yml").Order(StringComparer.Ordinal);
+
     /// <summary>Returns each alert that fired. Alerts that differ only in their endpoint or member count as one.</summary>
-    /// <param name="ruleDirectories">The directories of the rule sets that Prometheus loads.</param>
     public static async Task<IReadOnlyList<FiredAlert>> RunAsync(
-        IEnumerable<RecordedSeries> series, TimeSpan duration, params IEnumerable<string> ruleDirectories)
+        IEnumerable<RecordedSeries> series, TimeSpan duration, IEnumerable<string> ruleFiles)
     {
         var directory = Directory.CreateTempSubdirectory("recording-replay-");
         try
         {
             var file = Path.Combine(directory.FullName, "replay.test.yml");
-            List<string> ruleFiles =
-                [.. ruleDirectories.SelectMany(d => Directory.GetFiles(d, "*.rules.yml").Order(StringComparer.Ordinal))];
-            await File.WriteAllTextAsync(file, FormatTest(series, duration, ruleFiles));
+            var control = Path.Combine(directory.FullName, "control.yml");
+            await File.WriteAllTextAsync(control, ControlRules);
+            await File.WriteAllTextAsync(file, FormatTest(series, duration, [.. ruleFiles, control]));
 
-            // promtool prints alerts only if they are unexpected. The test expects none, and the watchdog always fires.
+            // promtool prints alerts only if they are unexpected. The test expects none.
             await using var promtool = RunningProcess.Start("env", ["GOGC=400", Promtool.Newest, "test", "rules", file]);
             await promtool.WaitForExitAsync(TimeSpan.FromMinutes(30));
             var output = promtool.Output + promtool.Errors;
@@ -32,8 +46,12 @@ internal static partial class RecordingReplay
                 throw new InvalidOperationException($"a rule failed: {error}");
             }
 
-            return alerts.RemoveAll(alert => alert.Name == "EtcdProbeWatchdog") > 0
-                ? alerts : throw new InvalidOperationException($"promtool did not evaluate the rules: {output}");
+            if (!alerts.Exists(alert => alert.Name == "Control"))
+            {
+                throw new InvalidOperationException($"promtool did not evaluate the rules: {output}");
+            }
+
+            return alerts.FindAll(alert => alert.Name is not ("Control" or "EtcdProbeWatchdog"));
         }
         finally
         {

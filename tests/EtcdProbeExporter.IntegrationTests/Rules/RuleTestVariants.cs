@@ -35,8 +35,8 @@ internal static partial class RuleTestVariants
         // Without the number of voting members, the rule cannot detect that all are stalled, so it fires for each.
         ("EtcdEndpointWriteStalled", "etcd_probe_cluster_members"),
 
-        // Only a stall that is known to be in the backend gets the grace period for a defragmentation.
-        ("EtcdEndpointWriteStalled", "etcd_probe_endpoint_stall_info"),
+        // An exporter that does not report the kind of a stall gets no grace period for a defragmentation.
+        ("EtcdEndpointWriteStalled", "etcd_probe_endpoint_write_stall_seconds"),
     ];
 
     /// <summary>

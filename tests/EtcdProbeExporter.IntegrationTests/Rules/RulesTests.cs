@@ -16,7 +16,8 @@ public sealed class RulesTests
     [Trait("Run", "quick")]
     public async Task Rules_pass_all_promtool_lints(string promtool) =>
         await RunningProcess.RunAsync(
-            promtool, ["check", "rules", "--lint=all", "--lint-fatal", .. Directory.GetFiles(RulesDirectory, "*.rules.yml")]);
+            promtool,
+            ["check", "rules", "--lint=all", "--lint-fatal", RuleFiles.MinimalRulesPath, .. RecordingReplay.GetFullRules(RulesDirectory)]);
 
     [ToolFact("amtool")]
     [Trait("Run", "quick")]

@@ -100,6 +100,19 @@ public sealed class RulesTests
         used.Should().HaveCountGreaterThan(20).And.BeSubsetOf(known);
     }
 
+    [Fact]
+    public void Manual_lists_the_etcd_series_that_the_rules_need()
+    {
+        const string EtcdSeries = @"\b(etcd_(disk|network|server|mvcc|debugging)|process)_\w+";
+        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "prometheus.md"));
+        var section = manual.Split("### Series that the rules need")[1].Split("\n## ")[0];
+
+        var needed = RuleFiles.ReadAll().SelectMany(rule => Regex.Matches(rule.Expression, EtcdSeries)).Select(name => name.Value)
+            .Where(name => !Regex.IsMatch(name, "_(sum|count)$")).Distinct();
+
+        Regex.Matches(section, EtcdSeries).Select(name => name.Value).Should().NotBeEmpty().And.BeEquivalentTo(needed);
+    }
+
     /// <summary>The types also enforce this: a finding is created from a cause, and every cause has an alert.</summary>
     [Fact]
     public void Finding_has_the_severity_and_runbook_of_its_alert() => CauseDefinitionTests.Definitions.Should()

@@ -124,8 +124,11 @@ groups:
           reason: misconfigured
       # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
       # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
-      # consistency violation, because its step could change a member. The last two lines drop a diagnosis that a newer one has replaced, or that
-      # is over one and a half scrape intervals older than the exporter's last scrape.
+      # consistency violation, because its step could change a member. The timestamps drop a diagnosis that a newer one has replaced, or that is
+      # over one and a half scrape intervals older than the exporter's last scrape.
+      #
+      # The last operand ends the previous diagnosis with the value 0, because its staleness marker can be lost. vmalert always loses it if a
+      # label value contains a comma (stringToLabels in app/vmalert/rule/recording.go).
       - record: etcd:diagnosis:info
         expr: |-
           topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, diagnosis, first_step}) (
@@ -136,7 +139,8 @@ groups:
                   unless on (${cluster_labels}) increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0
             ) and topk by (${exporter_labels}) (1, timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}))
               unless timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}) ${before_last_scrapes}
-          ))
+          )) or 0 * max by (${cluster_labels, instance, diagnosis, first_step}) (etcd:diagnosis:info > 0)
+            and on (${cluster_labels}) last_over_time(etcd_probe_cluster_incident_open{${probe_selector}}[10m])
       # Pages if no endpoint has acknowledged a write for one probe interval plus timeout.
       - alert: EtcdClusterWritesFailing
         expr: |-
@@ -235,23 +239,6 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Correct the exporter's user, certificates or endpoints, as its status page describes. Do not restart etcd."
-      # For how long writes through a reachable member have been stalled, by kind. EtcdEndpointWriteStalled explains the kinds. The other operands
-      # are for exporters before 1.1.
-      - record: instance:etcd_probe_endpoint_stall:seconds
-        expr: |-
-          (
-            etcd_probe_endpoint_stall_seconds{${probe_selector}} or on (${series_labels}) label_replace(
-              label_replace(etcd_probe_endpoint_stall_info{${probe_selector}}, "kind", "$1", "where", "(.+)"), "kind", "disk", "where", "log"
-            ) or on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"} == 1
-          ) ${join_member}
-      # The stalls that count, for exporters before 1.2. Their series disappear when a stall ends, so another series must confirm them.
-      - record: instance:etcd_probe_older_exporter_stall:seconds
-        expr: |-
-          (
-            instance:etcd_probe_endpoint_stall:seconds{${probe_selector},kind!~"in_flight|defragmentation"} unless on (${series_labels}) etcd_probe_endpoint_state{${probe_selector},state="healthy"} == 1
-              or instance:etcd_probe_endpoint_stall:seconds{${probe_selector},kind="recurring"}
-              or instance:etcd_probe_endpoint_stall:seconds{${probe_selector},kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} unless on (${series_labels}) etcd_probe_in_flight_seconds{${probe_selector},operation="put"} == 0
-          ) unless on (${series_labels}) etcd_probe_endpoint_write_stall_seconds{${probe_selector}}
       # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
       #   disk             Puts time out, and the member's WAL is blocked.
       #   apply            Puts time out, and the member does not apply committed entries.
@@ -261,14 +248,14 @@ groups:
       #                    exporter can write to the cluster, because all puts wait during an election.
       #   defragmentation  The member is defragmenting, or may be: only its backend is blocked, for under 90s and for the first time in 5m.
       #                    This kind does not page.
-      # The third operand is the same condition for exporters before 1.2, which lack this metric.
+      # The third operand is for exporters before 1.2, which lack this metric.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (${alert_labels}) (
             (
               etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind=~"disk|apply|other|recurring"} > 0
                 or etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="in_flight"} > ${EtcdEndpointWriteStalled.in_flight} and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
-                or instance:etcd_probe_older_exporter_stall:seconds{${probe_selector}}
+                or etcd_probe_endpoint_state{${probe_selector},state=~"write_stalled|apply_stalled"} == 1 unless on (${series_labels}) etcd_probe_endpoint_write_stall_seconds{${probe_selector}}
             ) ${join_member}
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated",operation="put"}
           )
@@ -279,7 +266,8 @@ groups:
           summary: Writes through an etcd endpoint are stalled.
           description: >-
             ${endpoint} is reachable, but writes through it stall ({{ if printf
-            "instance:etcd_probe_endpoint_stall:seconds{etcd_cluster=%q,etcd_endpoint=%q,node=%q,kind='apply'}" $labels.etcd_cluster
+            "etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} and on (instance, etcd_cluster, etcd_endpoint)
+            etcd_probe_endpoint_write_stall_seconds{kind='apply'} > 0" $labels.etcd_cluster
             $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
             Do now: ${member_step_or}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
@@ -298,15 +286,13 @@ groups:
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
           otherwise: "Cause not determined. Read the log output of member {member} on node {node}: slow fdatasync points to its disk, peer errors to the network, and slow applies to expensive requests."
       # Pages sooner for a stall of the kind disk. Some exporter must still be able to write to the cluster, because a member also stops writing
-      # its WAL if nothing is committed. The second operand is for exporters before 1.2.
+      # its WAL if nothing is committed.
       - alert: EtcdDiskStalled
         role: probes
         expr: |-
           max by (${alert_labels}) (
-            (
-              etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="disk"} > 0 and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
-                or instance:etcd_probe_older_exporter_stall:seconds{${probe_selector},kind="disk"}
-            ) ${join_member}
+            (etcd_probe_endpoint_write_stall_seconds{${probe_selector},kind="disk"} > 0) ${join_member}
+              and on (${cluster_labels}) etcd_probe_cluster_writable{${probe_selector}} == 1
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="put"}
           )
         for: 20s
@@ -447,21 +433,11 @@ groups:
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
   - name: etcd-probe-cluster
     rules:
-      # For annotations: the first step of exporters before 1.1, which have no diagnosis.
-      - record: etcd:diagnosis:info
-        expr: |-
-          topk by (${cluster_labels}) (1, max by (${cluster_labels, instance, first_step}) (
-            etcd_probe_cluster_cause_info{${probe_selector}} and on (${exporter_labels}) etcd_probe_cluster_incident_open{${probe_selector}} == 1
-              unless on (${exporter_labels}) etcd_probe_target_success_timestamp_seconds{${probe_selector}}
-              unless on (${cluster_labels}) (etcd_probe_cluster_diagnosis_rank{${probe_selector}} or increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0)
-          ))
-        labels:
-          source: older_exporter
       # For links: the exporter whose diagnosis is used, or else any. The last operand serves alerts that have no etcd_cluster label.
       - record: etcd:exporter:info
         expr: |-
           topk by (${cluster_labels}) (1, max by (${cluster_labels, instance}) (
-            etcd:diagnosis:info and on (${cluster_labels}) etcd_probe_cluster_incident_open{${probe_selector}}
+            etcd:diagnosis:info > 0 and on (${cluster_labels}) etcd_probe_cluster_incident_open{${probe_selector}}
               or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
               or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
           ))
@@ -716,14 +692,13 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
-      # Recorded because the alert reads a 9m range of it. The second operand supports exporter 0.1, which has no put_excess histogram.
+      # Recorded because the alert reads a 9m range of it.
       - record: etcd_endpoint:etcd_probe_put_slow:ratio5m
         expr: |-
           max by (${alert_labels}) (
             (
-              1 - rate(etcd_probe_put_excess_seconds_bucket{${probe_selector},le="${EtcdProbeSlowWrites.slow}"}[${range_5m}]) / ignoring (le) rate(etcd_probe_put_excess_seconds_count{${probe_selector}}[${range_5m}])
-                or on (${series_labels}) 1 - rate(etcd_probe_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdProbeSlowWrites.slow}"}[${range_5m}])
-                  / ignoring (le) rate(etcd_probe_duration_seconds_count{${probe_selector},operation="put"}[${range_5m}])
+              1 - rate(etcd_probe_put_excess_seconds_bucket{${probe_selector},le="${EtcdProbeSlowWrites.slow}"}[${range_5m}])
+                / ignoring (le) rate(etcd_probe_put_excess_seconds_bucket{${probe_selector},le="+Inf"}[${range_5m}])
             ) ${join_member}
           )
       # The offset keeps a short history, as after an installation, from standing in for the whole range.
@@ -753,15 +728,15 @@ groups:
   # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
   - name: etcd-probe-budget-sources
     rules:
-      # Successful cluster writes, and the slow ones among them. The second operands are for exporter 0.1.
+      # Successful cluster writes, and the slow ones among them.
       - record: instance:etcd_probe_puts:total
         expr: |-
-          etcd_probe_cluster_put_excess_seconds_count{${probe_selector}} or on (${exporter_labels}) max without (operation) (etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"})
+          max without (le) (etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="+Inf"})
       # Both operands are scraped series. A recorded one can be an evaluation older, and each dip would count as a counter reset.
       - record: instance:etcd_probe_slow_puts:total
         expr: |-
-          (etcd_probe_cluster_put_excess_seconds_count{${probe_selector}} - ignoring (le) etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"})
-            or on (${exporter_labels}) etcd_probe_cluster_duration_seconds_count{${probe_selector},operation="put"} - ignoring (le, operation) etcd_probe_cluster_duration_seconds_bucket{${probe_selector},operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}
+          etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="+Inf"}
+            - ignoring (le) etcd_probe_cluster_put_excess_seconds_bucket{${probe_selector},le="${EtcdWriteLatencyBudgetBurn.slow}"}
       # The fraction of each running exporter's writes that failed or were slow, with the cluster ID by which exporters are compared. The operands
       # of "or" have different labels, so the sum includes both.
       - record: instance:etcd_probe_bad_puts:ratio5m
@@ -1007,7 +982,7 @@ groups:
         annotations:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
-            ${endpoint}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
+            ${endpoint}: the database ${reaches_quota}.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
@@ -1098,8 +1073,7 @@ groups:
           summary: etcd or exporter TLS certificate is about to expire.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of
-            {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} expires in
-            {{ $value | humanizeDuration }}.
+            {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} ${expires}.
             Do now: Renew it, as the runbook describes for your platform.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
@@ -1119,8 +1093,7 @@ groups:
           summary: etcd or exporter TLS certificate expires soon.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ with $labels.side }}the certificate or a CA on the {{ . }} port of
-            {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} expires in
-            {{ $value | humanizeDuration }}.
+            {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} ${expires}.
             Do now: Renew it, as the runbook describes for your platform.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted

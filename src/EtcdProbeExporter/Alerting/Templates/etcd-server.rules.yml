@@ -11,14 +11,15 @@ groups:
     rules:
       # Warns if the p99 of a member's WAL fsyncs over 5m is above the threshold.
       # histogram_quantile() interpolates within buckets that double in size, so steady 17ms fsyncs give a p99 of 32ms. The guard makes sure that
-      # the latency is really above the threshold: over 1% of the fsyncs exceed the next bucket bound, or their mean exceeds the threshold.
+      # the latency is really above the threshold: the p99 reaches the next bucket bound, or the mean exceeds the threshold. The _sum and _count
+      # series for the mean are optional in all rules.
       - alert: EtcdWalFsyncSlow
         role: ticket
         expr: |-
           ${with_node}
             histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.ticket}
               and (
-                0.99 * rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.ticket in disk_bounds}"}[${range_5m}])
+                histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdWalFsyncSlow.ticket in disk_bounds}
                   or rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdWalFsyncSlow.ticket}
               ),
           ${end_with_node}
@@ -33,26 +34,25 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
-      ## The range is a literal [1m30s], because it must not grow with scrape_interval.
-      # In the last 90s, over 99.5% of the fsyncs were within the first bucket bound at or above the paging threshold, and their mean was not above
-      # that threshold. If 90s hold only one scrape, the last two are used. A disk that completes no fsync does not count as fast.
-      - record: instance:etcd_disk_wal_fsync:recently_fast
-        expr: |-
-          (rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.page in disk_bounds}"}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.page in disk_bounds}"}[${range_5m}]))
-            / ignoring (le) (rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])) > 0.995
-            unless (rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[1m30s])
-              or irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
-      # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, unless its recent fsyncs were fast (see above).
-      # The guard drops a p99 that is high only through interpolation, or because of a single hiccup, which stays in a 5m range for 5m. Its 90s are
-      # shorter than the "for" duration, and longer than a minute, so a disk that stalls every minute pages.
-      # The second "unless" is for rulers that add a label to recorded series. It applies only if no other member has the same job and instance.
+      ## The range is a literal [1m30s], because it must not grow with scrape_interval. That range may hold only one stall, so its quantile is higher.
+      # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
+      # for 5m, so one of these must hold too:
+      #   1. The slowest fsyncs of the last 90s reach the next bucket bound. The 90s are shorter than the "for" duration, and longer than a minute,
+      #      so a disk that stalls every minute pages. If they hold only one scrape, irate() uses the last two.
+      #   2. The mean of those 90s exceeds the threshold.
+      #   3. Several fsyncs were slow, and now none completes.
       - alert: EtcdWalFsyncSlow
         role: page
         expr: |-
           ${with_node}
             histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
-              unless instance:etcd_disk_wal_fsync:recently_fast
-              unless on (job, instance) (instance:etcd_disk_wal_fsync:recently_fast{${etcd_selector}} and on (job, instance) count by (job, instance) (etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}) == 1),
+              and (
+                histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdWalFsyncSlow.page in disk_bounds}
+                  or (rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[1m30s])
+                    or irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
+                  or increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.page in disk_bounds}"}[${range_5m}]) >= 2
+                    and ignoring (le) irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) == 0
+              ),
           ${end_with_node}
         for: 2m
         labels:
@@ -70,7 +70,7 @@ groups:
           ${with_node}
             histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.ticket}
               and (
-                0.99 * rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.ticket in disk_bounds}"}[${range_5m}])
+                histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdBackendCommitSlow.ticket in disk_bounds}
                   or rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdBackendCommitSlow.ticket}
               ),
           ${end_with_node}
@@ -85,22 +85,18 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
-      # The same as instance:etcd_disk_wal_fsync:recently_fast, for backend commits.
-      - record: instance:etcd_disk_backend_commit:recently_fast
-        expr: |-
-          (rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.page in disk_bounds}"}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${EtcdBackendCommitSlow.page in disk_bounds}"}[${range_5m}]))
-            / ignoring (le) (rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])) > 0.995
-            unless (rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[1m30s])
-              or irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
-      # Pages if the p99 of a member's backend commits over 5m is above the threshold, unless its recent commits were fast (see above).
-      # The guard drops a single hiccup, and steady 140ms commits, whose interpolated p99 is 255ms.
+      # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
+      # does not apply, because a quiet member may have nothing to commit.
       - alert: EtcdBackendCommitSlow
         role: page
         expr: |-
           ${with_node}
             histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
-              unless instance:etcd_disk_backend_commit:recently_fast
-              unless on (job, instance) (instance:etcd_disk_backend_commit:recently_fast{${etcd_selector}} and on (job, instance) count by (job, instance) (etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}) == 1),
+              and (
+                histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdBackendCommitSlow.page in disk_bounds}
+                  or (rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[1m30s])
+                    or irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
+              ),
           ${end_with_node}
         for: 2m
         labels:
@@ -120,8 +116,8 @@ groups:
         role: fsyncs
         expr: |-
           ${with_node}
-            increase(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_2m}]) == 0
-              and delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) <= 0
+            delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) <= 0
+              and ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}]) == 0
               and min_over_time(etcd_server_has_leader{${etcd_selector}}[${range_2m}]) == 1
               and on (${job, cluster, cluster_labels}) delta(etcd_server_proposals_committed_total{${etcd_selector}}[${range_2m}]) > 0
               unless on (${cluster_labels, etcd_endpoint}) last_over_time(etcd_probe_endpoint_cause_info{${probe_selector},cause="entries_lost"}[${range_2m}]),
@@ -177,7 +173,7 @@ groups:
           ${with_node}
             histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdPeerNetworkSlow.ticket}
               and (
-                0.99 * rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ignoring (le) rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector},le="${EtcdPeerNetworkSlow.ticket in peer_bounds}"}[${range_5m}])
+                histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdPeerNetworkSlow.ticket in peer_bounds}
                   or rate(etcd_network_peer_round_trip_time_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdPeerNetworkSlow.ticket}
               ),
           ${end_with_node}
@@ -296,7 +292,7 @@ groups:
         annotations:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
-            ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
+            ${member}: the database ${reaches_quota}.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.

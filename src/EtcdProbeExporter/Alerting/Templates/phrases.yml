@@ -63,16 +63,26 @@ with_node: 'label_replace(label_join('
 end_with_node: '"node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")'
 member: 'Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }})'
 
-# Each of these opens a range action over the exporter's diagnosis, which is absent while the exporter has none or is down. The second requires
-# that the diagnosis explains the alert, and the third that it does so for the alert's member.
-with_diagnosis: '{{ range printf "etcd:diagnosis:info{${cluster_matchers}}" ${cluster_values} | query }}'
+# The ends of descriptions whose value is the time that is left, which can be negative.
+reaches_quota: >-
+  {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached its
+  quota{{ end }}
+expires: '{{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}'
+
+# The current diagnosis of an alert's cluster. topk() keeps it to one while a ruler has stored a new diagnosis but not yet ended the last.
+current_diagnosis: 'topk(1, etcd:diagnosis:info{${cluster_matchers}} > 0)'
+
+# Each of these opens a range action over that diagnosis, which is absent while the exporter has none or is down. The second requires that the
+# diagnosis explains the alert, and the third that it does so for the alert's member, or for any if the alert names none. The recorded diagnosis
+# can be one evaluation older than the scraped explanation, hence the range.
+with_diagnosis: '{{ range printf "${current_diagnosis}" ${cluster_values} | query }}'
 with_explanation: >-
-  {{ range printf "etcd:diagnosis:info{${cluster_matchers}} and on (instance, etcd_cluster, diagnosis)
-  etcd_probe_cluster_diagnosis_explains{alert=%q}" ${cluster_values} "${name}" | query }}
+  {{ range printf "${current_diagnosis} and on (instance, etcd_cluster, diagnosis)
+  last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" ${cluster_values} "${name}" | query }}
 with_member_explanation: >-
-  {{ range printf "etcd:diagnosis:info{${cluster_matchers}} and on (instance, etcd_cluster, diagnosis)
-  etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}" ${cluster_values} "${name}" (or $labels.etcd_member $labels.etcd_endpoint
-  "unknown") | query }}
+  {{ range printf "${current_diagnosis} and on (instance, etcd_cluster, diagnosis)
+  last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" ${cluster_values} "${name}"
+  (or $labels.etcd_member $labels.etcd_endpoint) | query }}
 diagnosis: '${with_diagnosis}{{ .Labels.diagnosis }}{{ end }}'
 
 # The step at the end of a description, followed by the alert's own step and {{ end }}. The first_step annotation is the same without the
