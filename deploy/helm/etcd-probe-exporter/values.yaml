@@ -56,6 +56,8 @@ journal:
   # DaemonSet only: the directory on each node. On OpenShift, the journal is in an emptyDir volume and lasts as long as the pod.
   hostPath: /var/lib/etcd-probe-exporter
   # Deployment only: a PersistentVolumeClaim. If empty, the chart creates one, and deletes it on uninstall.
+  # A pod with a claim stays on a failed node, and EtcdClusterNotMonitored pages. If another node can mount the claim meanwhile, add
+  # tolerations with tolerationSeconds for node.kubernetes.io/not-ready and node.kubernetes.io/unreachable.
   existingClaim: ""
   storageClass: ""
   size: 1Gi

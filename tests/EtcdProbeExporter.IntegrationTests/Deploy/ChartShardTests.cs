@@ -63,6 +63,24 @@ public sealed class ChartShardTests
         objects.SelectMany(ManifestSchema.Validate).Should().BeEmpty();
     }
 
+    /// <summary>An eviction removes the pod's scrape target, and EtcdClusterNotMonitored needs a target that fails.</summary>
+    [HelmFact]
+    public void Only_a_pod_that_can_be_replaced_is_evicted_from_a_failed_node()
+    {
+        GetTolerationSeconds(Sharded, "StatefulSet").Should().Equal(null, null);
+        GetTolerationSeconds(Clusters + "journal: { enabled: true }", "Deployment").Should().Equal(null, null);
+        GetTolerationSeconds(Sharded + "tolerations: [{ key: dedicated, operator: Exists }]", "StatefulSet").Should().Equal(null, null);
+        GetTolerationSeconds(Sharded + "tolerations: [{ key: node.kubernetes.io/not-ready, tolerationSeconds: 9 }]", "StatefulSet").Should()
+            .Equal("9", null);
+        GetTolerationSeconds(Clusters, "Deployment").Should().Equal("30", "30");
+
+        // Without these two tolerations, Kubernetes adds its own of five minutes (the DefaultTolerationSeconds admission controller).
+        static IEnumerable<string?> GetTolerationSeconds(string values, string kind) =>
+            from toleration in Helm.TemplateValues(values).Get(kind)["spec"]!["template"]!["spec"]!["tolerations"]!.AsArray()
+            where $"{toleration["key"]}" is "node.kubernetes.io/not-ready" or "node.kubernetes.io/unreachable"
+            select toleration["tolerationSeconds"]?.ToString();
+    }
+
     /// <summary>An upgrade with --reuse-values from an older chart has no value for shards.</summary>
     [HelmFact]
     public void Missing_value_means_one_Deployment() =>

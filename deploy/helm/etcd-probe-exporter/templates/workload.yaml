@@ -6,6 +6,7 @@
 {{- $sharded := include "exporter.isSharded" . }}
 {{- $journal := default dict .Values.journal }}
 {{- $web := default dict .Values.web }}
+{{- $staysOnNode := and (not $onNodes) (or $sharded $journal.enabled) }}
 
 {{- /* Each item has a name, a mountPath, a volume source and optionally "writable". */}}
 {{- $volumes := list (dict "name" "config" "mountPath" "/config" "source" (dict "configMap" (dict "name" $name))) }}
@@ -153,10 +154,19 @@ spec:
         {{- toYaml .Values.tolerations | nindent 8 }}
         {{- else if $onNodes }}
         - { operator: Exists }
-        {{- else }}
+        {{- else if not $staysOnNode }}
         # Reschedule 30 seconds after a node failure instead of the default 5 minutes.
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
+        {{- end }}
+        {{- if $staysOnNode }}
+        # Kubernetes cannot replace this pod while its node is down: a StatefulSet waits for the pod to stop, and so does a ReadWriteOnce
+        # volume. An eviction would only remove the scrape target, whose failure is what makes EtcdClusterNotMonitored page.
+        {{- range list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" }}
+        {{- if not (contains . (toJson $.Values.tolerations)) }}
+        - { key: {{ . }}, operator: Exists, effect: NoExecute }
+        {{- end }}
+        {{- end }}
         {{- end }}
       {{- range $field, $value := set (pick .Values.AsMap "topologySpreadConstraints" "dnsConfig" "hostAliases" "initContainers") "affinity" $affinity }}
       {{- with $value }}
