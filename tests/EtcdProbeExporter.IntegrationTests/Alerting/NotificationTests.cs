@@ -76,6 +76,31 @@ public sealed class NotificationTests(ITestOutputHelper output)
             "EtcdNoLeader");
     }
 
+    [AlertingFact("strace")]
+    public async Task Minimal_rules_notify_about_a_slow_disk_with_a_step_and_a_runbook()
+    {
+        await using var inbox = await NotificationInbox.StartAsync();
+        var options = new AlertingOptions { Inbox = inbox, ProbeTimeout = "9s", RuleSet = AcceleratedRules.MinimalSet };
+        await using var stack = await StartAsync(options, testsElections: false);
+        var slow = await stack.Etcd.GetFollowerAsync();
+
+        await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));
+
+        var line = $"- EtcdWalFsyncSlow: Member {slow.Endpoint}: p99 WAL fsync latency is about ";
+        var delivery = await Condition.EventuallyAsync(
+            () => Task.FromResult(new Delivery([.. inbox.Latest.Values], stack.Receiver.GetFiring("pager"))),
+            seen => seen.Notifications.Count(notification => notification.Text.Contains(line, StringComparison.Ordinal)) == 3,
+            TimeSpan.FromSeconds(120),
+            "every channel reports the slow member");
+        output.WriteLine(delivery.ToString());
+        delivery.Notifications.Should().AllSatisfy(notification =>
+        {
+            notification.Title.Should().StartWith("etcd default: ");
+            notification.Text.Should().StartWith("Do now: ").And
+                .ContainAll("Reduce other I/O on its disk.", "Runbook: etcd-probe-exporter runbook Etcd");
+        });
+    }
+
     private async Task<AlertingStack> StartAsync(AlertingOptions options, bool testsElections = true) =>
         await AlertingStack.StartAsync(await EtcdCluster.StartAsync(testsElections: testsElections), output.WriteLine, options);
 

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -82,23 +84,34 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         {
             var older = Deployment.OneExporter.SelectSeries(recording)
                 .Where(series => !Regex.IsMatch(series.Metric, $"^etcd_probe_({metrics})$"));
-            (await RecordingReplay.RunAsync(older, recording.Duration, await GenerateRulesAsync("default"))).Should()
+            (await RecordingReplay.RunAsync(older, recording.Duration, await GetRulesAsync(Deployment.OneExporter))).Should()
                 .Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds + 30, $"the exporter is {version}");
         }
     }
 
-    /// <summary>vmalert does this with -external.label.</summary>
+    /// <summary>The minimal rules cannot tell a denied user from failing reads, so the page may have another name.</summary>
     [ToolTheory(Tools.NewestPromtool)]
-    [InlineData("disk-hiccup")]
-    [InlineData("stall-every-minute")]
-    public async Task Disk_alerts_page_as_usual_if_the_ruler_adds_a_label_to_recorded_series(string scenario)
+    [MemberData(nameof(Scenarios))]
+    [Trait("Run", "quick")]
+    public async Task Minimal_rules_page_for_the_same_outages_at_most_one_scrape_later(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var file = Path.Combine(await GenerateRulesAsync("default"), "etcd-server.rules.yml");
-        await File.WriteAllTextAsync(
-            file, Regex.Replace(await File.ReadAllTextAsync(file), "  - record: .*\n", "$0    labels: { ruler: eu1 }\n"));
+        var recording = row.Load();
+        var series = Deployment.OneExporter.SelectSeries(recording).Where(one => one.Target != Deployment.AdditionalExporter);
 
-        AssertRow(row, Deployment.OneExporter, await ReplayAsync(row, [Deployment.OneExporter]));
+        var alerts = await RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath]);
+
+        output.WriteLine(string.Join(", ", alerts.OrderBy(alert => alert.After)));
+        var pages = alerts.Where(alert => alert.Pages).ToList();
+        if (row.Page is null)
+        {
+            pages.Should().BeEmpty();
+            return;
+        }
+
+        var deadline = ReadPublishedFirstPage(row) + Recording.ScrapeInterval;
+        pages.Should().Contain(page => page.After <= deadline).And.OnlyContain(page => page.After > TimeSpan.Zero);
+        pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
     }
 
     [ReleasedRulesTheory(PreviousRelease)]
@@ -113,7 +126,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         }
 
         var alerts = await RecordingReplay.RunAsync(
-            Deployment.OneExporter.SelectSeries(recording), recording.Duration, _directory.FullName);
+            Deployment.OneExporter.SelectSeries(recording), recording.Duration, RecordingReplay.GetFullRules(_directory.FullName));
 
         // Those rules have no page for an exporter that is down.
         if (row.Page is null or { Alert: "EtcdClusterNotMonitored" })
@@ -130,6 +143,13 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     private static string ReadPublishedRow(ScorecardRow row) => File.ReadLines(Path.Combine(Repository.Root, "docs", "accuracy.md"))
         .Single(line => line.StartsWith($"| {row.Description} |", StringComparison.Ordinal));
+
+    /// <summary>Returns when the full rules page with one exporter. Another test compares the published time with a replay.</summary>
+    private static TimeSpan ReadPublishedFirstPage(ScorecardRow row)
+    {
+        var cells = ReadPublishedRow(row).Split('|', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return TimeSpan.FromSeconds(int.Parse(cells[2].TrimEnd('s'), CultureInfo.InvariantCulture));
+    }
 
     private static string FormatFirst(List<FiredAlert> pages) =>
         pages.Count == 0 ? "none" : $"{(int)pages.Min(page => page.After).TotalSeconds}s";
@@ -184,10 +204,14 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
             step.StartsWith("Wait", StringComparison.Ordinal) && !step.Contains(" If ", StringComparison.Ordinal);
     }
 
-    private async Task<string[]> GetRulesAsync(Deployment deployment) => deployment.Teams.Count == 0
-        ? [await GenerateRulesAsync("default")]
-        : await Task.WhenAll(deployment.Teams.Select(team =>
-            GenerateRulesAsync(team, $"probe_selector=team=\"{team}\"", $"etcd_selector=team=\"{team}\"", $"labels.team={team}")));
+    private async Task<string[]> GetRulesAsync(Deployment deployment)
+    {
+        var directories = deployment.Teams.Count == 0
+            ? [await GenerateRulesAsync("default")]
+            : await Task.WhenAll(deployment.Teams.Select(team =>
+                GenerateRulesAsync(team, $"probe_selector=team=\"{team}\"", $"etcd_selector=team=\"{team}\"", $"labels.team={team}")));
+        return [.. directories.SelectMany(RecordingReplay.GetFullRules)];
+    }
 
     private async Task<string> GenerateRulesAsync(string name, params string[] settings)
     {

@@ -1,0 +1,279 @@
+# Alerts for one etcd-probe-exporter and the members that it probes, with 15s scrapes. Critical alerts page, and warnings open a ticket.
+# This file is written by hand. To change a rule, copy the file and edit it. "etcd-probe-exporter rules --set" does not apply to it.
+#
+# Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
+#   - the exporter's diagnosis, first step and links in each alert
+#   - a comparison between several exporters, so that one that is cut off from etcd does not page
+#   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and error budgets
+#   - EtcdProbeWatchdog for a dead man's switch, and alerts that keep firing while the exporter restarts
+groups:
+  # These rules use etcd's own metrics, so Prometheus must scrape the members too.
+  - name: etcd-minimal-members
+    rules:
+      # etcd's buckets double in size, so steady 17ms fsyncs give an estimated p99 of almost 32ms. The p99 must therefore reach that bucket
+      # bound, or the mean must exceed the threshold too.
+      - alert: EtcdWalFsyncSlow
+        expr: |
+          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.025
+            and (histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.032
+              or rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: etcd member WAL fsync latency is high.
+          description: >-
+            Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
+            Do now: Reduce other I/O on its disk.
+          runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
+
+      # One hiccup stays in a 5m range for 5m, so the slowest fsyncs of the last 90s must be slow too.
+      # 0.512 is the next bucket bound above the threshold. irate() applies if the 90s hold only one scrape.
+      - alert: EtcdWalFsyncSlow
+        expr: |
+          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+            and histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])
+              or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.512
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: etcd member WAL fsync latency is very high.
+          description: >-
+            Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
+            Do now: Reduce other I/O on its disk.
+          runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
+
+      # The same warning for backend commits.
+      - alert: EtcdBackendCommitSlow
+        expr: |
+          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
+            and (histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.032
+              or rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: etcd member backend commit latency is high.
+          description: >-
+            Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
+            Do now: Reduce other I/O on its disk.
+          runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
+
+      # The same page for backend commits.
+      - alert: EtcdBackendCommitSlow
+        expr: |
+          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+            and histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])
+              or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.256
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: etcd member backend commit latency is very high.
+          description: >-
+            Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
+            Do now: Reduce other I/O on its disk.
+          runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
+
+      # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.
+      - alert: EtcdDiskStalled
+        expr: |
+          delta(etcd_server_proposals_committed_total[2m]) <= 0
+            and ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[2m]) == 0
+            and min_over_time(etcd_server_has_leader[2m]) == 1
+            and on (job, etcd_cluster) delta(etcd_server_proposals_committed_total[2m]) > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: etcd member disk is stalled.
+          description: >-
+            Member {{ $labels.instance }} has completed no WAL fsync for 2 minutes.
+            Do now: Check the disk and the kernel log of its node, and run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdDiskStalled
+
+  # These rules use the exporter's probes.
+  - name: etcd-minimal-probes
+    rules:
+      # No endpoint has acknowledged a write for one probe interval plus the timeout.
+      - alert: EtcdClusterWritesFailing
+        expr: max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster writes are failing on all endpoints.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: writes fail on all endpoints.
+            Do now: Run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdClusterWritesFailing
+
+      # The latest linearizable read failed on all endpoints. This also fires if the exporter's own user is denied.
+      - alert: EtcdClusterReadsFailing
+        expr: max by (etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster linearizable reads are failing on all endpoints.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: linearizable reads fail on all endpoints.
+            Do now: Run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdClusterReadsFailing
+
+      # The failure tolerance is the number of members that can still fail. It is negative without a quorum.
+      - alert: EtcdQuorumLost
+        expr: max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) < 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster has lost quorum.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} has too few voting members for quorum.
+            Do now: Run etcd-probe-exporter check to find the unavailable members. Do not delete any data directory.
+          runbook_url: etcd-probe-exporter runbook EtcdQuorumLost
+
+      # Puts through a member time out, and its WAL is blocked. The cluster must be writable, because a member also stops writing its WAL
+      # if nothing is committed.
+      - alert: EtcdDiskStalled
+        expr: |
+          max by (etcd_cluster, etcd_endpoint) (etcd_probe_endpoint_write_stall_seconds{kind="disk"}) > 0
+            and on (etcd_cluster) etcd_probe_cluster_writable == 1
+        for: 20s
+        labels: { severity: critical }
+        annotations:
+          summary: etcd member disk is stalled.
+          description: >-
+            Endpoint {{ $labels.etcd_endpoint }}: a WAL write is blocked, and writes time out.
+            Do now: Check the disk and the kernel log of its node, and run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdDiskStalled
+
+      # Puts through a reachable member time out, or keep stalling. A member that is defragmenting does not count.
+      - alert: EtcdEndpointWriteStalled
+        expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_endpoint_write_stall_seconds{kind=~"disk|apply|other|recurring"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Writes through an etcd endpoint are stalled.
+          description: >-
+            Endpoint {{ $labels.etcd_endpoint }} is reachable, but writes through it stall.
+            Do now: Check the disk and the kernel log of its node, and run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdEndpointWriteStalled
+
+      # Lease keep-alives through a member fail, although writes succeed.
+      - alert: EtcdLeaseFailing
+        expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_endpoint_lease_info{trouble="not_renewed"}) == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Lease renewals through an etcd endpoint are failing.
+          description: >-
+            Endpoint {{ $labels.etcd_endpoint }}: lease renewals fail.
+            Do now: Check the leader, which renews all leases, and run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdLeaseFailing
+
+      # The exporter has conclusive evidence, such as two cluster IDs, so this pages at once.
+      - alert: EtcdSplitBrain
+        expr: max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="confirmed"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster has a confirmed split brain.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} has a split brain.
+            Do now: Check that every endpoint belongs to this cluster. If so, stop all writing clients and back up every data directory.
+          runbook_url: etcd-probe-exporter runbook EtcdSplitBrain
+
+      # Pages at once, and for an hour, after a lost write or a stale read, for example.
+      - alert: EtcdConsistencyViolation
+        expr: sum by (etcd_cluster, kind) (increase(etcd_probe_consistency_violations_total[1h])) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster violated a consistency guarantee.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}).
+            Do now: Back up every member's data directory. Do not restart or defragment any member.
+          runbook_url: etcd-probe-exporter runbook EtcdConsistencyViolation
+
+      # The exporter stops its write probes at the same size, so that it never raises the alarm itself.
+      - alert: EtcdDatabaseFillingUp
+        expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) > 0.95
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: etcd database is about to reach its quota.
+          description: >-
+            Endpoint {{ $labels.etcd_endpoint }}: the database is at {{ $value | humanizePercentage }} of its quota.
+            Do now: Find what fills the database, and stop its growth.
+          runbook_url: etcd-probe-exporter runbook EtcdDatabaseFillingUp
+
+      # A member's database has reached its quota. The state covers an exporter that may not call Status.
+      - alert: EtcdAlarmNoSpace
+        expr: max by (etcd_cluster) (etcd_probe_member_alarm{alarm="NOSPACE"} or etcd_probe_endpoint_state{state="no_space"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster has a NOSPACE alarm.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} rejects all writes.
+            Do now: Run etcd-probe-exporter check to see whether to free database space or raise the quota.
+          runbook_url: etcd-probe-exporter runbook EtcdAlarmNoSpace
+
+      # etcd has found that the members' data differs.
+      - alert: EtcdAlarmCorrupt
+        expr: max by (etcd_cluster) (etcd_probe_member_alarm{alarm="CORRUPT"} or etcd_probe_endpoint_state{state="corrupt"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster has a CORRUPT alarm.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} rejects all writes.
+            Do now: Back up every member's data directory. Do not restart or defragment any member.
+          runbook_url: etcd-probe-exporter runbook EtcdAlarmCorrupt
+
+      # One member that is down only warns, because the cluster still serves requests.
+      - alert: EtcdEndpointDown
+        expr: |
+          max by (etcd_cluster, etcd_endpoint) (
+            etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|no_leader|unknown"}
+          ) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: etcd endpoint is unavailable.
+          description: >-
+            Endpoint {{ $labels.etcd_endpoint }} is unavailable.
+            Do now: Run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdEndpointDown
+
+      # Every scrape of the exporter's job fails, so no probe alert can fire. The second line finds that job, which must have no other targets.
+      - alert: EtcdClusterNotMonitored
+        expr: |
+          max by (job) (up) == 0
+            and on (job) last_over_time(etcd_probe_exporter_build_info[7d])
+        for: 3m
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster is no longer monitored and may be down.
+          description: >-
+            The scrapes of job {{ $labels.job }} fail.
+            Do now: Check etcd first, with etcd-probe-exporter check from another host. Then bring the exporter back.
+          runbook_url: etcd-probe-exporter runbook EtcdClusterNotMonitored
+
+      # This also covers a scrape target that has disappeared.
+      - alert: EtcdProbeExporterDown
+        expr: absent(etcd_probe_exporter_build_info)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: etcd-probe-exporter is down.
+          description: >-
+            Prometheus has no metrics from etcd-probe-exporter.
+            Do now: Start the exporter, or restore its scrape target.
+          runbook_url: etcd-probe-exporter runbook EtcdProbeExporterDown
+
+      # Every election increases the term. A rolling restart causes up to one per member, so add 1 for each member above three.
+      # The 4m range is shorter than the "for" duration, so a single burst does not fire.
+      - alert: EtcdFrequentLeaderChanges
+        expr: |
+          max_over_time(etcd_probe_cluster_raft_term[15m]) - min_over_time(etcd_probe_cluster_raft_term[15m]) > 3.5
+            and max_over_time(etcd_probe_cluster_raft_term[4m]) > min_over_time(etcd_probe_cluster_raft_term[4m])
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: etcd cluster has frequent leader changes.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections in the last 15 minutes.
+            Do now: Run etcd-probe-exporter check.
+          runbook_url: etcd-probe-exporter runbook EtcdFrequentLeaderChanges

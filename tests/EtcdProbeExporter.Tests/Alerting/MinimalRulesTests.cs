@@ -1,0 +1,55 @@
+using System.Text.RegularExpressions;
+
+namespace EtcdProbeExporter.Tests.Alerting;
+
+/// <summary>rules/minimal.yml is written by hand, so these tests keep it in step with the generated rules.</summary>
+public sealed class MinimalRulesTests
+{
+    private static readonly List<RuleFiles.Rule> Minimal = [.. RuleFiles.ReadFile(RuleFiles.MinimalRulesPath)];
+
+    [Fact]
+    public void Every_rule_has_the_name_severity_duration_and_thresholds_of_a_default_rule() =>
+        Minimal.Should().NotBeEmpty().And.AllSatisfy(rule => RuleFiles.Alerts.Should().Contain(
+            full => full.Alert == rule.Alert
+                && full.Labels["severity"] == rule.Labels["severity"]
+                && full.For == rule.For
+                && GetThresholds(rule).IsSubsetOf(GetThresholds(full)),
+            "{0} must match a default rule",
+            rule.Alert));
+
+    [Fact]
+    public void Rules_use_only_metrics_that_the_full_set_uses() =>
+        Minimal.SelectMany(GetMetrics).Should().NotBeEmpty().And.BeSubsetOf(RuleFiles.ReadAll().SelectMany(GetMetrics));
+
+    [Fact]
+    public void Rules_need_no_recorded_series_no_joins_for_labels_and_no_queries_in_annotations() => Minimal.Should().AllSatisfy(rule =>
+    {
+        rule.Alert.Should().NotBeEmpty("a recording rule has no alert name");
+        rule.Expression.Should().NotContainAny(":", "group_left", "group_right", "label_replace", "label_join");
+        rule.Annotations.Values.Should().NotContainMatch("*query*");
+    });
+
+    /// <summary>The notification template splits the description there.</summary>
+    [Fact]
+    public void Every_rule_has_a_step_and_names_its_runbook() => Minimal.Should().AllSatisfy(rule =>
+    {
+        rule.Annotations["description"].Should().Contain(" Do now: ");
+        rule.Annotations["runbook_url"].Should().Be($"etcd-probe-exporter runbook {rule.Alert}");
+    });
+
+    [Fact]
+    public void Readme_shows_the_fsync_page_as_it_is_in_the_file()
+    {
+        var page = Minimal.Single(rule => rule.Alert == "EtcdWalFsyncSlow" && rule.Labels["severity"] == "critical");
+        var readme = Regex.Replace(File.ReadAllText(Path.Combine(Repository.Root, "README.md")), @"\s+", " ");
+
+        readme.Should().Contain($"{Regex.Replace(page.Expression, @"\s+", " ")}for: {page.For} ");
+    }
+
+    /// <summary>Returns the numbers that an expression compares with, such as "0.5".</summary>
+    private static HashSet<string> GetThresholds(RuleFiles.Rule rule) =>
+        [.. Regex.Matches(rule.Expression, @"(?<=\s[<>=]=? )[\d.]+").Select(number => number.Value)];
+
+    private static IEnumerable<string> GetMetrics(RuleFiles.Rule rule) =>
+        Regex.Matches(rule.Expression, @"\betcd_\w+").Select(name => name.Value);
+}
