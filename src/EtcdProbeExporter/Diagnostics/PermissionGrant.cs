@@ -9,9 +9,6 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>Describes the permission that a denied probe lacks, and the etcdctl command that grants it.</summary>
 internal static class PermissionGrant
 {
-    /// <summary>The command adds a role of its own, because the user's other roles are unknown and may be shared.</summary>
-    private const string Role = "etcd-probe";
-
     /// <summary>Returns the step that grants the permission if a probe was denied, or else null. Status needs root, not a prefix.</summary>
     public static string? FindStepTemplate(IEnumerable<OperationSnapshot> operations) =>
         operations.Any(o => o is { Operation: not ProbeOperation.Status, Last.Failure: FailureReason.PermissionDenied })
@@ -24,11 +21,19 @@ internal static class PermissionGrant
     /// <summary>Returns one line for a POSIX shell. It also works if the role or the user of a certificate already exists.</summary>
     public static string FormatCommand(ProbeAccess access)
     {
-        var (user, prefix) = (FormatArgument(access.User, "PROBE_USER"), FormatArgument(access.KeyPrefix, "KEY_PREFIX"));
+        var user = FormatArgument(access.User, "PROBE_USER");
+        var prefix = FormatArgument(access.KeyPrefix, "KEY_PREFIX");
+        var role = GetRole(access);
         return (access.IsCertificateUser ? $"etcdctl user add --no-password {user}; " : "")
-            + $"etcdctl role add {Role}; etcdctl role grant-permission --prefix=true {Role} {GetPermission(access)} {prefix}"
-            + $" && etcdctl user grant-role {user} {Role}";
+            + $"etcdctl role add {role}; etcdctl role grant-permission --prefix=true {role} {GetPermission(access)} {prefix}"
+            + $" && etcdctl user grant-role {user} {role}";
     }
+
+    /// <summary>
+    /// The command adds a role of its own, because the user's other roles are unknown and may be shared. Each permission has its own role,
+    /// because a grant replaces the role's permission for the same keys (etcd server/auth/store.go, RoleGrantPermission).
+    /// </summary>
+    private static string GetRole(ProbeAccess access) => access.NeedsWrite ? "etcd-probe" : "etcd-probe-read";
 
     private static string GetPermission(ProbeAccess access) => access.NeedsWrite ? "readwrite" : "read";
 

@@ -68,7 +68,7 @@ public sealed class MisconfigurationFindingTests
 
         diagnosis.Findings.Where(f => f.IsClusterImpact).Should().ContainSingle().Which.Text.Should().Mention("own user or configuration");
         AlertDiagnosis.Create(diagnosis)!.FirstStep.Should()
-            .Mention("read on the key prefix /p/", "etcd-probe read /p/", "grant-role bob etcd-probe");
+            .Mention("read on the key prefix /p/", "etcd-probe-read read /p/", "grant-role bob etcd-probe-read");
     }
 
     [Fact]
