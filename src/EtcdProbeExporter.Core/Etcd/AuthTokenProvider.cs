@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Etcd;
 /// A member does not always reject a bad token. A simple token contains a raft index, and the member blocks each request until it has
 /// applied that index (etcd server/auth/simple_token.go, isValidSimpleToken). After a snapshot restore, it may never reach the index (etcd
 /// issue 11377). A token is therefore renewed after a reconnect, unless a read shows that it still works. Calls use the old token until the
-/// new one arrives, because authentication hangs on a member that has no quorum or a hung disk.
+/// member has responded, because authentication hangs on a member that has no quorum or a hung disk.
 /// </remarks>
 /// <param name="getPassword">Returns the current password. It must not throw.</param>
 internal sealed class AuthTokenProvider(string user, Func<string> getPassword, TimeProvider time)
@@ -115,10 +115,10 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
             || failure.Detail.StartsWith(EtcdErrors.AuthOldRevision, StringComparison.Ordinal)
             || failure.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal));
 
-    private static TimeSpan GetRetryDelay(GrpcFailure failure) =>
-        FailureReasons.Classify(failure) is FailureReason.Unauthenticated or FailureReason.PermissionDenied
-            ? DelayAfterRejection
-            : DelayAfterTransientError;
+    private static bool IsUserRejected(GrpcFailure failure) =>
+        FailureReasons.Classify(failure) is FailureReason.Unauthenticated or FailureReason.PermissionDenied;
+
+    private static TimeSpan GetRetryDelay(GrpcFailure failure) => IsUserRejected(failure) ? DelayAfterRejection : DelayAfterTransientError;
 
     /// <summary>
     /// Starts an attempt in the background, unless one is pending or too recent. No call awaits that attempt, so the method returns the
@@ -206,6 +206,11 @@ internal sealed class AuthTokenProvider(string user, Func<string> getPassword, T
                     _failure = response.Failure.Kind == GrpcFailureKind.Status ? response.Failure : null;
                     _failedPassword = password;
                     _failedAt = time.GetTimestamp();
+                    if (IsUserRejected(response.Failure) && _verifiedConnection != connection.ConnectionCount)
+                    {
+                        _token = null; // The restored data may lack the user. Calls then report the rejection instead of hanging.
+                    }
+
                     CompletePending(pending => pending.SetResult((null, response.Failure)));
                 }
             }

@@ -27,6 +27,32 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     public Task Exporter_recovers_after_a_restore_without_access_to_status(string auth, long revisionBump) =>
         AssertRestoreAsync(auth, EtcdRelease.RootOnlyStatus, revisionBump);
 
+    [EtcdFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Restore_without_the_user_is_reported_as_a_rejected_user_and_not_as_an_outage()
+    {
+        var (etcd, root, _) = await StartAsync("simple", release: null);
+        await using var cluster = etcd;
+        var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd, root);
+        await etcd.EtcdctlAsync([.. root, "user", "add", "newer:secret"]);
+        await etcd.EtcdctlAsync([.. root, "user", "grant-role", "newer", "probe"]);
+        string[] user = ["--user", "newer:secret"];
+        await AdvanceRaftIndexAsync(etcd, user);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", user);
+        await AllHealthyAsync(etcd, exporter);
+
+        await ClusterRestore.RestoreDataAsync(etcd, snapshot);
+        foreach (var member in etcd.Members)
+        {
+            member.Start();
+        }
+
+        await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "unauthorized") && s.ClusterMetric("exporter_misconfigured") == 1,
+            "the exporter reports that its user is rejected");
+        (await exporter.GetFindingsAsync()).Should().NotContainMatch("*quorum*");
+    }
+
     /// <summary>Authentication hangs on both members, so only the existing token can tell them apart.</summary>
     [EtcdFact("strace")]
     [Trait("EachRelease", "yes")]
@@ -58,19 +84,20 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     private static Task<Scrape> AllHealthyAsync(EtcdCluster etcd, ExporterProcess exporter) =>
         exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
+    /// <summary>A simple token contains the raft index at which it was issued, which a restored cluster must not reach in the test.</summary>
+    private static async Task AdvanceRaftIndexAsync(EtcdCluster etcd, string[] user)
+    {
+        await using var writer = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "100ms", "--probe.timeout", "1s", .. user]);
+        await writer.EventuallyAsync(s => etcd.Members.Sum(m => s.Attempts(m, "put")) >= 100, "writes follow the snapshot");
+    }
+
     private async Task AssertRestoreAsync(string auth, string? release, long revisionBump)
     {
         var (etcd, root, prober) = await StartAsync(auth, release);
         await using var cluster = etcd;
         var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd, root);
-
-        // A simple token contains the raft index at which it was issued. The restored cluster must not reach that index during the test.
-        await using (var writer = await ExporterProcess.StartAsync(
-            ["--endpoints", etcd.Endpoints, "--probe.interval", "100ms", "--probe.timeout", "1s", .. prober]))
-        {
-            await writer.EventuallyAsync(s => etcd.Members.Sum(m => s.Attempts(m, "put")) >= 100, "writes follow the snapshot");
-        }
-
+        await AdvanceRaftIndexAsync(etcd, prober);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", prober);
         await using var recorder = ScrapeRecorder.Start(exporter);
         var before = await AllHealthyAsync(etcd, exporter);
