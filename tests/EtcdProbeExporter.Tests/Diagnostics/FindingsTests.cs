@@ -284,6 +284,25 @@ public sealed class FindingsTests
             ca => ca.Text.Should().Mention("CA certificate", "m1:2379", "expires", "2026-03-03 03:00 UTC"));
     }
 
+    /// <summary>The exporter knows its own certificate before it has connected, so that finding is the older one.</summary>
+    [Theory]
+    [InlineData(5, 5, "client")]
+    [InlineData(5, 6, "client")]
+    [InlineData(5, 25, "exporter")] // Only the exporter's certificate is critical.
+    [InlineData(48, 480, "exporter")]
+    public void Certificate_of_etcd_is_renewed_first_if_it_expires_with_that_of_the_exporter(int exporterHours, int etcdHours, string cause)
+    {
+        var sequence = new DiagnosisSequence();
+        var connecting = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1) with { ClientCertificate = ExpiringIn(exporterHours) };
+        var connected = connecting with { ServerCertificate = ExpiringIn(etcdHours) };
+        sequence.Run(TestClusters.CreateState([connecting]), seconds: 2);
+
+        sequence.Run(TestClusters.CreateState([connected]), seconds: 2)[^1].FirstStep!.Cause.Name.Should().Be(cause);
+
+        static CertificateValidity ExpiringIn(int hours) =>
+            new(TestClusters.Now.AddYears(-1), TestClusters.Now.AddHours(hours), TestClusters.Now.AddHours(hours));
+    }
+
     [Fact]
     public void Consistency_violation_is_reported_for_one_hour()
     {

@@ -37,6 +37,10 @@ internal static class LatentCauses
         new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate)
         {
             RequiredEvidence = "The exporter's client certificate expires soon, or has expired.",
+
+            // Certificates that were issued together expire together. etcd's own come first, because all of its clients depend on them.
+            FindUrgency = static (finding, findings, _) =>
+                findings.Any(other => ExpiresWith(finding, other)) ? Urgency.Later : null,
         };
 
     public static readonly Cause CredentialsUnusable =
@@ -155,4 +159,10 @@ internal static class LatentCauses
         findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
         && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
         && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }; // Members on other nodes can restore quorum sooner.
+
+    /// <summary>Returns whether the other finding is about a certificate of etcd that expires at most a day after the exporter's.</summary>
+    private static bool ExpiresWith(Finding exporterCertificate, Finding other) =>
+        other.Cause?.Target is RemediationTarget.Certificate or RemediationTarget.PeerCertificate
+        && other.Level <= exporterCertificate.Level
+        && other.Expiry?.NotAfter - exporterCertificate.Expiry?.NotAfter <= TimeSpan.FromDays(1);
 }

@@ -32,4 +32,7 @@ internal enum Urgency
 
     /// <summary>A problem that has not caused a fault yet.</summary>
     Prevention,
+
+    /// <summary>Such a problem whose step follows that of another one.</summary>
+    Later,
 }
