@@ -50,6 +50,7 @@ internal sealed class ClusterProber : IDisposable
         _startBarrier = new StartBarrier(configuredCount, _time);
         _historyBarrier = new StartBarrier(1, _time);
         History = new HistoryGuard(cluster, () => _endpoints.Select(e => e.Endpoint));
+        Writes = new WriteGuard(cluster, () => _endpoints.Select(e => e.Endpoint.Member));
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
         FailoverExpiry = ResultExpiry.ForProbes(cluster);
@@ -73,6 +74,8 @@ internal sealed class ClusterProber : IDisposable
     public IReadOnlyList<EndpointProber> Endpoints => _endpoints;
 
     public HistoryGuard History { get; }
+
+    public WriteGuard Writes { get; }
 
     /// <summary>The operations of the cluster probe.</summary>
     public ImmutableArray<FailoverProbe> FailoverProbes { get; }
@@ -126,7 +129,7 @@ internal sealed class ClusterProber : IDisposable
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? Cluster.Identity.Id : null,
-            IsWritable = IsWritable([.. puts], since, [.. GetWriteSkipReasons(tick: 1)]),
+            IsWritable = IsWritable([.. puts], since, [.. Writes.GetSkipReasons(tick: 1)]),
             ExcessHistory = History.Excess,
         };
     }
@@ -145,14 +148,6 @@ internal sealed class ClusterProber : IDisposable
     /// </summary>
     public Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         Task.WhenAll(_endpoints.Select(e => e.RefreshStatusAsync(timeout, cancellationToken)));
-
-    /// <summary>
-    /// Returns, for each endpoint, the reason to skip the put on this tick, or null if there is none. Alarms and the quota apply to the
-    /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
-    /// </summary>
-    public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
-        _endpoints.Select(e => e.Endpoint).Where(e => Cluster.Identity.Matches(e.Status?.ClusterId))
-            .Select(e => WriteGuard.GetSkipReason(e.Member, Cluster, tick));
 
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
 
@@ -219,7 +214,7 @@ internal sealed class ClusterProber : IDisposable
         _observer.OnProbeEvent(address, new ProbeEvent.ProbingStarted(operations, address));
         Cluster.Identity.Add(address.Label);
         Cluster.MemberMetrics.Register(address.Label);
-        var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, Cluster, _observer);
+        var endpoint = new EndpointContext(address, ++_lastPosition, _timetable, Cluster, Writes, _observer);
         var prober = new EndpointProber(endpoint, source, _optionalProbes);
         _endpointLoops.Add(prober, _loops.Add(
             Cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(OnInitialReadsAsync, token)));

@@ -16,12 +16,14 @@ internal sealed partial class EndpointContext : IDisposable
     private readonly ILogger _logger;
     private readonly OperationState?[] _operations = new OperationState?[EnumLabels.All<ProbeOperation>().Count];
 
-    public EndpointContext(EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, IProbeObserver observer)
+    public EndpointContext(
+        EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, WriteGuard writes, IProbeObserver observer)
     {
         Address = address;
         Position = position;
         Timetable = timetable;
         Cluster = cluster;
+        Writes = writes;
         Expiry = ResultExpiry.ForProbes(cluster);
         _observer = observer;
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
@@ -31,7 +33,7 @@ internal sealed partial class EndpointContext : IDisposable
         Unsupported = new UnsupportedOperations(address.Label, cluster, kindDetector);
         Connection = new RotatingConnection(address, cluster, OnConnectAttempt);
         MemberList = new MemberListProbe(Connection, Member, cluster.Probe.Timeout, cluster.Time);
-        Requests = new EndpointRequests(cluster, Member, MemberList, Unsupported);
+        Requests = new EndpointRequests(cluster, writes, Member, MemberList, Unsupported);
     }
 
     public EndpointAddress Address { get; }
@@ -42,6 +44,8 @@ internal sealed partial class EndpointContext : IDisposable
     public ProbeTimetable Timetable { get; }
 
     public ClusterContext Cluster { get; }
+
+    public WriteGuard Writes { get; }
 
     public ResultExpiry Expiry { get; }
 

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Probing;
 /// </summary>
 internal sealed class EndpointRequests
 {
-    private readonly ClusterContext _cluster;
+    private readonly WriteGuard _writes;
     private readonly ProbeConfiguration _options;
     private readonly MemberTracker _member;
     private readonly MemberListProbe _memberList;
@@ -18,9 +18,10 @@ internal sealed class EndpointRequests
     private readonly TimeProvider _time;
     private readonly ProbeKeyClient _key;
 
-    public EndpointRequests(ClusterContext cluster, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
+    public EndpointRequests(
+        ClusterContext cluster, WriteGuard writes, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
-        _cluster = cluster;
+        _writes = writes;
         _options = cluster.Probe;
         _time = cluster.Time;
         _member = member;
@@ -33,7 +34,7 @@ internal sealed class EndpointRequests
     /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
     /// any other put, and all of them are skipped during an alarm.
     /// </summary>
-    private bool CanPut => _options.Write != WriteMode.None && WriteGuard.GetSkipReason(_member, _cluster, tick: 1) is null;
+    private bool CanPut => _options.Write != WriteMode.None && _writes.GetSkipReason(_member, tick: 1) is null;
 
     /// <summary>Returns the operations that determine an endpoint's health under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> GetHealthOperations(ProbeConfiguration options) => options.Write == WriteMode.None

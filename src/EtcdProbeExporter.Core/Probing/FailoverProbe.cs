@@ -77,7 +77,7 @@ internal sealed class FailoverProbe(OperationState state, TickPace pace, Cluster
     });
 
     protected override SkipReason? GetSkipReason(Tick tick) =>
-        Operation == ProbeOperation.Put ? prober.GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null;
+        Operation == ProbeOperation.Put ? prober.Writes.GetSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null;
 
     protected override async Task<ProbeResult> AttemptAsync(Tick tick, TimeSpan timeout, CancellationToken cancellationToken)
     {

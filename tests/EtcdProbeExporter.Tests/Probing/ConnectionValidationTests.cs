@@ -78,8 +78,8 @@ public sealed class ConnectionValidationTests
         var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
         var member = new MemberTracker("a", context.Identity, new EndpointKindDetector(static (_, _) => { }));
         var memberList = new MemberListProbe(connection, member, cluster.Probe.Timeout, context.Time);
-        return (new EndpointRequests(context, member, memberList, new UnsupportedOperations("a", context, member.KindDetector)), member,
-            connection);
+        var unsupported = new UnsupportedOperations("a", context, member.KindDetector);
+        return (new EndpointRequests(context, new WriteGuard(context, () => [member]), member, memberList, unsupported), member, connection);
     }
 
     /// <summary>The client starts its timer after it has sent the request, so one step of the clock may come too early.</summary>

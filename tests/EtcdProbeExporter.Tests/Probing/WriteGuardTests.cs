@@ -31,10 +31,25 @@ public sealed class WriteGuardTests
         cluster.MemberMetrics.Register(label);
         cluster.MemberMetrics.Add(label, new MemberMetricsSample(time.Now(), false, 0) { QuotaBytes = 1000 });
 
-        WriteGuard.GetSkipReason(endpoint.Member, cluster, 1).Should().Be(SkipReason.QuotaGuard);
+        endpoint.Writes.GetSkipReason(endpoint.Member, 1).Should().Be(SkipReason.QuotaGuard);
 
         time.Advance(MemberMetricsSummary.Lifetime * 2);
-        WriteGuard.GetSkipReason(endpoint.Member, cluster, 1).Should().BeNull("the quota may have been raised");
+        endpoint.Writes.GetSkipReason(endpoint.Member, 1).Should().BeNull("the quota may have been raised");
+    }
+
+    [Theory]
+    [InlineData(1000, SkipReason.QuotaGuard)]
+    [InlineData(1100, null)]
+    internal void Quota_of_another_member_applies_to_every_endpoint(long otherQuota, SkipReason? expected)
+    {
+        var time = new ManualTimeProvider();
+        var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time);
+        using var own = TestDependencies.CreateEndpointContext(cluster);
+        using var other = TestDependencies.CreateEndpointContext(cluster, new EndpointAddress("http", "127.0.0.1", 2));
+        own.Member.RecordStatus(new StatusSample(own.Address.Label, CreateStatus(950, quota: 4000), time.Now(), time.Now()));
+        other.Member.RecordStatus(new StatusSample(other.Address.Label, CreateStatus(950, otherQuota), time.Now(), time.Now()));
+
+        new WriteGuard(cluster, () => [own.Member, other.Member]).GetSkipReason(own.Member, tick: 3).Should().Be(expected);
     }
 
     [Theory]
