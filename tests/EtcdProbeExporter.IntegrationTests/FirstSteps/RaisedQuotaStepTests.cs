@@ -5,7 +5,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
 
-/// <summary>Tests the first step when a NOSPACE alarm outlasts the quota that caused it.</summary>
+/// <summary>Tests the first step for a NOSPACE alarm that needs no data to be deleted.</summary>
 [Trait("EachRelease", "yes")]
 public sealed class RaisedQuotaStepTests
 {
@@ -29,6 +29,25 @@ public sealed class RaisedQuotaStepTests
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         recorder.Steps.Should().NotContain(s => s.IsDisruptive);
+    }
+
+    [EtcdFact]
+    public async Task Member_with_a_smaller_quota_is_named_and_no_data_is_to_be_deleted()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var small = await etcd.GetFollowerAsync();
+        await small.StopAsync();
+        small.Start(new Dictionary<string, string> { ["ETCD_QUOTA_BACKEND_BYTES"] = $"{16 << 20}" });
+        await etcd.WaitForEtcdctlAsync(["get", "health"], small);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
+        await using var recorder = new FirstStepRecorder(exporter);
+
+        await BulkKeys.FillQuotaAsync(small);
+
+        var step = await recorder.WaitForAsync(s => s.Mentions("raising the quota"), "the first step is to raise the smaller quota");
+        step.Member.Should().Be(small.Name);
+        (await exporter.GetFindingsAsync()).Where(finding => finding.Contains("out of database space", StringComparison.Ordinal))
+            .Should().ContainSingle().Which.Should().ContainAll(small.Endpoint, "smaller quota");
     }
 
     /// <summary>Restarts all members. The quota is passed in the environment because a member's flags are fixed.</summary>

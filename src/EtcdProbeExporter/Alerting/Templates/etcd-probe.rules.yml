@@ -406,6 +406,8 @@ groups:
           alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
           alarm_disarmed: "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list."
           space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
+          no_space_elsewhere: "Cause not determined. Compare the other members' database sizes with their quotas, because member {member} has room. Disarm the alarm once all are below their quota."
+          quota_differs: "Free database space by raising the quota of member {member} to that of the other members, as the runbook DatabaseSpace describes. Then disarm the alarm. No data needs to be deleted."
           no_space: "Free database space: most of the file is in use. Find what fills it, then compact, delete data (on Kubernetes, with kubectl) or raise the quota. The runbook DatabaseSpace has the remaining steps."
           fragmented: "Free database space: defragment one member at a time, the leader last, then disarm the alarm. Much of the file is unused."
           otherwise: "Find what fills the database. Raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."

@@ -46,17 +46,27 @@ internal static partial class EndpointCauses
     public static readonly Cause SpaceAvailable =
         new("space_available", AlertCatalog.AlarmNoSpace, RemediationAction.Disarm, RemediationTarget.Alarm)
         {
-            RequiredEvidence = "A NOSPACE alarm, and every voting member's database is below 80% of its quota.",
+            RequiredEvidence = "A NOSPACE alarm, and every member's database is below 80% of its quota.",
             PresentTense = "has a NOSPACE alarm, although all databases are below their quota",
             PastTense = "had a NOSPACE alarm",
             State = EndpointState.NoSpace,
             Specificity = Specificity.Vague,
             StopsWrites = true,
-            Condition = static (_, cluster) => cluster.View.Voters is { Count: > 0 } voters && voters.All(voter =>
-                voter.Endpoint?.Probes is { Status: { Alarms.Count: > 0 } status } probes
-                    && status.DbSize < DatabaseQuota.Find(probes) * MaxQuotaRatioToDisarm),
+            Condition = static (_, cluster) => IsSpaceAvailable(cluster),
             FormatEvidence = static (endpoint, _) => EndpointFindings.DescribeDatabaseSize(endpoint.Probes),
         };
+
+    // One member's alarm makes all members reject writes.
+    public static readonly Cause NoSpaceElsewhere = new("no_space_elsewhere", AlertCatalog.AlarmNoSpace, RemediationAction.Investigate)
+    {
+        PresentTense = "rejects writes because of a NOSPACE alarm, although its own database is below its quota",
+        PastTense = "rejected writes because of a NOSPACE alarm, although its own database was below its quota",
+        State = EndpointState.NoSpace,
+        Specificity = Specificity.Vague,
+        StopsWrites = true,
+        Condition = static (endpoint, _) => HasRoom(endpoint.Probes) == true,
+        FormatEvidence = static (endpoint, _) => EndpointFindings.DescribeDatabaseSize(endpoint.Probes),
+    };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
     {
@@ -65,6 +75,19 @@ internal static partial class EndpointCauses
         PastTense = "was out of database space",
         State = EndpointState.NoSpace,
         StopsWrites = true,
+    };
+
+    // The members hold the same data, so deleting some for the sake of one member would be needless.
+    public static readonly Cause QuotaTooSmall = OutOfSpace with
+    {
+        Name = "quota_differs",
+        RequiredEvidence = "A NOSPACE alarm, and the member's database would be below 80% of another member's quota.",
+        PresentTense = "is out of database space, and has a smaller quota than other members",
+        PastTense = "was out of database space, and had a smaller quota than other members",
+        Condition = static (endpoint, cluster) => HasRoom(endpoint.Probes) == false
+            && endpoint.Probes.Status?.DbSize < FindLargestQuota(cluster) * MaxQuotaRatioToDisarm,
+        FormatEvidence = static (endpoint, cluster) => $"{EndpointFindings.DescribeDatabaseSize(endpoint.Probes)}; "
+            + $"the largest quota is {DisplayFormat.FormatBytes(FindLargestQuota(cluster)!.Value)}",
     };
 
     // Defragmentation shrinks the file to the size in use, so it helps only if that is well below the quota.
@@ -122,6 +145,17 @@ internal static partial class EndpointCauses
     /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>
     public static bool HasHashMismatch(EndpointHealth endpoint, ClusterState cluster) =>
         cluster.HashComparison?.DifferingEndpoints.Contains(endpoint.Label) == true;
+
+    /// <summary>Returns whether the member's database is well below its quota, or null if the size or the quota is unknown.</summary>
+    private static bool? HasRoom(EndpointSnapshot probes) =>
+        probes.Status is { } status && DatabaseQuota.Find(probes) is { } quota ? status.DbSize < quota * MaxQuotaRatioToDisarm : null;
+
+    private static long? FindLargestQuota(ClusterState cluster) => cluster.Members.Max(member => DatabaseQuota.Find(member.Probes));
+
+    /// <summary>Every voting member must be known to have room. A learner also raises the alarm, but it need not be probed.</summary>
+    private static bool IsSpaceAvailable(ClusterState cluster) => cluster.View.Voters is { Count: > 0 } voters
+        && voters.All(voter => voter.Endpoint?.Probes is { Status.Alarms.Count: > 0 } probes && HasRoom(probes) == true)
+        && !cluster.Members.Any(member => HasRoom(member.Probes) == false);
 
     /// <summary>
     /// Whether the member reported an alarm although another member, which reports none, was known to be ahead of it before it was sampled.

@@ -73,6 +73,8 @@ internal static partial class EndpointCauses
             NoSpaceAlarmDisarmed,
             CorruptAlarmDisarmed,
             SpaceAvailable,
+            NoSpaceElsewhere,
+            QuotaTooSmall,
             OutOfSpaceAndFragmented,
             OutOfSpace,
             CorruptAlarmWithHashMismatch,

@@ -391,6 +391,30 @@ public sealed class CauseDefinitionTests
         Diagnosis.Diagnose(cluster).FirstStep!.Text.Contains("defragment", StringComparison.Ordinal).Should().Be(cause == "fragmented");
     }
 
+    /// <summary>Every database file has 120 bytes, and m1 is the leader.</summary>
+    [Theory]
+    [InlineData(1000, 1000, 100, false, "quota_differs m3:2379")]
+    [InlineData(1000, 1000, 100, true, "quota_differs m3:2379")]
+    [InlineData(120, 120, 120, false, "no_space m1:2379")]
+    [InlineData(1000, 1000, 1000, false, "space_available m1:2379")]
+    public void NoSpace_step_is_for_the_member_that_is_over_its_quota(long first, long second, long third, bool isLearner, string step)
+    {
+        long[] quotas = [first, second, third];
+        var statuses = quotas.Select((quota, i) => TestMembers.Status((ulong)i + 1, 1) with
+        {
+            Alarms = [new MemberAlarm(AlarmKind.NoSpace, 3)],
+            DbSize = 120,
+            DbSizeInUse = 118,
+            DbSizeQuota = quota,
+            IsLearner = isLearner && i == 2,
+        });
+        var cluster = TestClusters.CreateState([.. statuses.Select((status, i) => TestClusters.CreateEndpoint(i + 1, status))]);
+
+        var advised = DiagnosisSequence.Sustain(cluster).FirstStep!;
+
+        $"{advised.Cause.Name} {advised.Endpoint}".Should().Be(step);
+    }
+
     /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
     [Theory]
     [InlineData(3, 40, 0, "disk_hangs", "stop member")]
