@@ -22,6 +22,9 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
     /// <summary>The last few seconds, or null if there is only one reading.</summary>
     public SignalPeriod? Recent => GetPeriodUntil(Readings.Length - 1, MemberMetricsSummarizer.RecentWindow);
 
+    /// <summary>About the last minute, or null if there is only one reading.</summary>
+    public SignalPeriod? LastMinute => GetPeriodUntil(Readings.Length - 1, BaselineLength);
+
     /// <summary>The time from the start of the process to the first reading, or null if the startup would dominate it.</summary>
     public SignalPeriod? SinceStart
     {

@@ -59,6 +59,10 @@ internal static class Signals
         Group = SignalGroup.RequestDelays,
     };
 
+    /// <summary>The time spent applying each kind of entry, including the wait for locks.</summary>
+    public static readonly ImmutableArray<Signal> Applies =
+        [.. CreateGroup(SignalGroup.RequestDelays, [.. CreateApplies("Put", "Txn", "DeleteRange", "LeaseRevoke", "Compaction")])];
+
     public static readonly ImmutableArray<Signal> All =
     [
         BytesFromClients,
@@ -146,7 +150,7 @@ internal static class Signals
             },
             new("slow watchers", "etcd_debugging_mvcc_slow_watcher_total", Level, Number, 0.5,
                 "Find the client that reads its watches too slowly, or that watches from an old revision.")),
-        .. CreateGroup(SignalGroup.RequestDelays, [.. CreateApplies("Put", "Txn", "DeleteRange", "LeaseRevoke", "Compaction")]),
+        .. Applies,
     ];
 
     /// <summary>The series that a <see cref="SignalReading"/> holds, in order.</summary>

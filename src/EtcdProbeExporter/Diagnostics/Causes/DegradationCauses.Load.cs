@@ -88,7 +88,7 @@ internal static partial class DegradationCauses
         {
             Evidence = DisplayFormat.JoinEvidence(work.Text, finding.Evidence),
             GrownWork = work.Signal,
-            StepTemplate = EndpointCauses.IsUndeterminedSlowness(finding.Cause!) ? null // UndeterminedStep includes the work.
+            StepTemplate = EndpointCauses.IsUndeterminedSlowness(finding.Cause!) ? null // UndeterminedStep can start from the work.
                 : finding.Cause!.Target == RemediationTarget.Disk ? $"{work.Check} The disk may be at its throughput limit. {step}"
                 : $"{step} Client traffic has also grown. {work.Check}",
         };

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
@@ -8,6 +9,9 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 // A network between the members that delays or drops messages, or cannot carry them all.
 internal static partial class DegradationCauses
 {
+    /// <summary>Applies that take less of a member's time than this delay too few probes to matter.</summary>
+    private const double MinStalledApplyShare = 0.05;
+
     public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Investigate)
     {
         RequiredEvidence = "The peer round-trip time has grown, or only this follower's linearizable reads are slow.",
@@ -24,7 +28,7 @@ internal static partial class DegradationCauses
         return
             from member in window.Members
             let figure = DescribeRoundTrips(member, links, window) ?? DescribeSlowReads(member, window)
-            where figure is not null && !MayWaitForCpu(member, window)
+            where figure is not null && !MayWaitForCpu(member, window) && !IsSlowToApply(member, window)
             let finding = CreateLinkFinding(member, [member], figure)
             let latency = GetLinkLatency(member, links)
             select new DegradationEvidence(AddClientWork(finding, window, IsWriteVolume), latency) { ShowsImpact = true };
@@ -38,7 +42,8 @@ internal static partial class DegradationCauses
     {
         var links = FindSlowLinks(window);
         var members = window.Members.Where(member => links.Exists(link => link.Connects(member.Endpoint.LastMemberId))).ToList();
-        if (members.Exists(member => WaitsForPeers(member, links, window)) && !members.Exists(MayLackCpu))
+        var waiting = members.FindAll(member => WaitsForPeers(member, links, window));
+        if (waiting.Exists(member => !IsSlowToApply(member, window)) && !members.Exists(MayLackCpu))
         {
             const string Step = "Check the peer network (port 2380) for saturation, packet loss and latency. Do not restart any member.";
             var finding = FindOnlySlowPeer(links, window) is { } suspect
@@ -54,6 +59,19 @@ internal static partial class DegradationCauses
         bool MayLackCpu(MemberWindow member) => MayBeCpuDelay(links[0].RoundTrip, member, window)
             || (member is { Metrics.ResponseTime: { } response, FastestRead: { } distance }
                 && PeerLink.OutlierFactor * (response - distance.AtLeast(member.Metrics.NetworkDelay)) > links[0].RoundTrip);
+    }
+
+    /// <summary>
+    /// Puts and linearizable reads wait until the member has applied the committed entries, so slow applies look like a slow link. All
+    /// members apply the same entries, and a link does not change how long that takes.
+    /// </summary>
+    private static bool IsSlowToApply(MemberWindow member, ClusterWindow window)
+    {
+        var share = GetApplyShare(member);
+        return share >= MinStalledApplyShare && share >= PeerLink.OutlierFactor * window.Members.Min(GetApplyShare);
+
+        static double? GetApplyShare(MemberWindow one) =>
+            one.Metrics.Signals.LastMinute is { } period ? Signals.Applies.Sum(period.Measure) : null;
     }
 
     private static Finding CreateLinkFinding(MemberWindow suspect, IEnumerable<MemberWindow> degraded, string figure) =>

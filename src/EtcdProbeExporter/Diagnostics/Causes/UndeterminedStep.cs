@@ -20,18 +20,18 @@ internal static class UndeterminedStep
             return isAlone && finding.Cause!.StepAssumesPeers ? $"{Opening} Read the member's log output: {LogHintsWithoutPeers}." : null;
         }
 
-        var checks = DescribeChecks(finding, isAlone);
-
         // For a slow network path, the probes are better evidence than a change on the members.
         var lead = finding.Cause == EndpointCauses.SlowClientNetwork ? null : largestChange ?? finding.GrownWork;
-        var step = lead is null
-            ? $"{char.ToUpperInvariant(checks[0])}{checks[1..]}."
-            : $"The largest change is in {lead.Name}. {lead.Check} Then {checks}.";
-        var load = finding.GrownWork is { } work && work != lead ? $" Client traffic has also grown. {work.Check}" : "";
+        if (lead is not null)
+        {
+            return $"{Opening} The largest change is in {lead.Name}. {lead.Check}";
+        }
+
+        var checks = DescribeChecks(finding, isAlone);
         var hint = state.FindEndpoint(finding.Endpoint)?.Probes.MetricsError is { IsTimeout: false }
             ? " The exporter cannot read the member's metrics, which may show the cause. Set metrics_url to their address."
             : "";
-        return $"{Opening} {step}{load}{hint}";
+        return $"{Opening} {char.ToUpperInvariant(checks[0])}{checks[1..]}.{hint}";
     }
 
     /// <summary>Begins with the network path if the probes point to it, and otherwise with the log, which favors no resource.</summary>

@@ -94,6 +94,19 @@ public sealed class DegradationCauseTests
     public void Slow_linearizable_reads_through_one_follower_point_to_its_link(double leaderRead, string cause) =>
         Diagnose(new(Get: leaderRead), new(0.4, 0.3), Healthy).Cause.Should().Be(cause);
 
+    /// <summary>The values are the shares of the time that the follower and the others spend applying.</summary>
+    [Theory]
+    [InlineData(0.4, 0.001, 0.001, "slow")]
+    [InlineData(0.4, 0.001, 0.2, "slow")] // One measurement of the round-trip time has fallen into a stall.
+    [InlineData(0.4, 0.3, 0.001, "slow_peer_link")] // The whole cluster is busy.
+    [InlineData(0.01, 0.001, 0.2, "slow_peer_link")]
+    public void Follower_that_is_slow_to_apply_is_not_blamed_for_its_link(double own, double others, double roundTrip, string cause)
+    {
+        var other = Healthy.With("time applying Put", others) with { Metrics = WithPeers((2, roundTrip)) };
+
+        Diagnose(other, new SimulatedMember(0.4, 0.3).With("time applying Put", own), other).Cause.Should().Be(cause);
+    }
+
     [Theory]
     [InlineData(0.01, "slow_peer_link")]
     [InlineData(0.3, "slow")]

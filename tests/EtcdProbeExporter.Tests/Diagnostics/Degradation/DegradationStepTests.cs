@@ -60,12 +60,14 @@ public sealed class DegradationStepTests
     }
 
     [Fact]
-    public void Undetermined_step_starts_from_the_signal_that_rose_most()
+    public void Undetermined_step_is_only_the_check_for_the_signal_that_rose_most()
     {
-        var member = new SimulatedMember(2, 2).With("CPU used", 0.2).With("slow watchers", 30).With("pending proposals", 5000);
+        var member = new SimulatedMember(2, 2).With("CPU used", 0.2).With("slow watchers", 30).With("pending proposals", 5000)
+            .With("Watch requests", 5);
 
         GetStep(member, new(2, 2), new(2, 2)).Should()
-            .StartWith("Cause not determined. The largest change is in slow watchers. Find the client that reads its watches too slowly");
+            .StartWith("Cause not determined. The largest change is in slow watchers. Find the client that reads its watches too slowly")
+            .And.NotContainAny("log output", "Watch requests");
     }
 
     [Fact]
