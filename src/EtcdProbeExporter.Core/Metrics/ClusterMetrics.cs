@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
@@ -93,6 +94,11 @@ internal static class ClusterMetrics
             "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) or not (0). "
                 + "Absent before the first result, while probe writes are disabled or suppressed, and if writes fail only because the exporter is denied access.",
             c => FromBoolean(c.Probes.IsWritable))
+        .Gauge(
+            "etcd_probe_cluster_puts_paused",
+            "Whether the probes send no-op writes instead of puts (1) or not (0). "
+                + "Puts are paused while their uncompacted history exceeds a tenth of the quota. Absent unless probe.write is put.",
+            c => c.Probes.WriteMode == WriteMode.Put ? FromBoolean(c.Probes.ExcessHistory is not null) : null)
         .Info(
             "etcd_probe_cluster_leader_info",
             "Always 1, labeled with the leader that a quorum of members agrees on. "

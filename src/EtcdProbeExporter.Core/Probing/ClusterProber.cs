@@ -130,6 +130,7 @@ internal sealed class ClusterProber : IDisposable
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? Cluster.Identity.Id : null,
             IsWritable = IsWritable([.. puts], since, [.. Writes.GetSkipReasons(tick: 1)]),
+            WriteMode = Cluster.Probe.Write,
             ExcessHistory = History.Excess,
         };
     }

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
@@ -27,6 +28,9 @@ internal sealed record ClusterSnapshot
     /// such as rejected credentials.
     /// </summary>
     public required bool? IsWritable { get; init; }
+
+    /// <summary>The configured write mode, which stays the same while puts are paused.</summary>
+    public WriteMode WriteMode { get; init; } = WriteMode.Put;
 
     /// <inheritdoc cref="HistoryGuard.Excess"/>
     public ExcessHistory? ExcessHistory { get; init; }

@@ -38,12 +38,14 @@ public sealed class ProbeHistoryTests
 
         findings.Single(IsNotice).Should().ContainAll("watch probe is paused", "--auto-compaction-retention");
         paused.Attempts(member, "watch").Should().Be(0);
+        paused.ClusterMetric("puts_paused").Should().Be(1);
         (await etcd.GetRevisionAsync()).Should().Be(revision, "neither check nor the exporter's startup adds a revision");
 
         await etcd.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)]);
         var resumed = await exporter.EventuallyAsync(s => s.Success(member, "watch") == 1, "puts produce watch events again");
 
         (await exporter.GetFindingsAsync()).Should().NotContain(f => IsNotice(f));
+        resumed.ClusterMetric("puts_paused").Should().Be(0);
         (resumed.TotalFailures(member) + resumed.Violations).Should().Be(0);
     }
 

@@ -16,6 +16,7 @@ namespace EtcdProbeExporter.Tests.Metrics;
 public sealed class ClusterInstrumentsTests : IDisposable
 {
     private const string Labels = "etcd_cluster=prod,etcd_endpoint=m1:2379";
+    private const string PutsPaused = "etcd_probe_cluster_puts_paused{etcd_cluster=prod}";
 
     private static readonly EndpointAddress[] Endpoints = [new("http", "m1", 2379), new("http", "m2", 2379), new("http", "m3", 2379)];
 
@@ -160,6 +161,35 @@ public sealed class ClusterInstrumentsTests : IDisposable
         series["etcd_probe_consistency_violations_total{etcd_cluster=prod,kind=lost_write}"].Should().Be(2);
         series["etcd_probe_consistency_violations_total{etcd_cluster=prod,kind=hash_mismatch}"].Should().Be(1);
         series["etcd_probe_consistency_violations_total{etcd_cluster=prod,kind=revision_regression}"].Should().Be(0);
+    }
+
+    [Fact]
+    public async Task Puts_paused_is_1_only_while_the_probe_history_is_excessive()
+    {
+        var healthy = TestClusters.Healthy();
+        var excess = new ExcessHistory(new ProbeHistory(Bytes: 300_000_000, CompactRevision: null), Quota: null);
+
+        _instruments.Update(healthy with { Probes = healthy.Probes with { ExcessHistory = excess } });
+        (await GetSeriesAsync()).Should().Contain(PutsPaused, 1);
+
+        _instruments.Update(healthy);
+        (await GetSeriesAsync()).Should().Contain(PutsPaused, 0);
+    }
+
+    [Theory]
+    [InlineData("Put", true)]
+    [InlineData("Commit", false)]
+    [InlineData("None", false)]
+    public async Task Puts_paused_is_present_before_any_response_only_if_the_cluster_is_configured_to_put(string mode, bool isPresent)
+    {
+        var probe = new ProbeConfiguration { Write = Enum.Parse<WriteMode>(mode) };
+        var configuration = new ClusterConfiguration { Name = "prod", Endpoints = Endpoints, Probe = probe };
+        using var prober = new ClusterProber(
+            TestDependencies.CreateClusterContext(configuration, new ManualTimeProvider()), DelegateObserver.None);
+
+        _instruments.Update(TestClusters.Healthy() with { Probes = prober.GetSnapshot() });
+
+        (await GetSeriesAsync()).ContainsKey(PutsPaused).Should().Be(isPresent);
     }
 
     [Fact]

@@ -62,6 +62,7 @@ public sealed class MetricContractTests
         "etcd_probe_cluster_success gauge etcd_cluster,operation",
         "etcd_probe_cluster_last_success_timestamp_seconds gauge etcd_cluster,operation",
         "etcd_probe_cluster_writable gauge etcd_cluster",
+        "etcd_probe_cluster_puts_paused gauge etcd_cluster",
         "etcd_probe_cluster_leader_info gauge etcd_cluster,leader_id,leader_name,leader_endpoint",
         "etcd_probe_cluster_has_leader gauge etcd_cluster",
         "etcd_probe_cluster_raft_term gauge etcd_cluster",
