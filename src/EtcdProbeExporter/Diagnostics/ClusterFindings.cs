@@ -37,7 +37,7 @@ internal static class ClusterFindings
             .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
             .. CheckCredentials(state),
             .. state.Backups.SelectMany(backup => CheckBackup(backup, state.TakenAt, thresholds)),
-            .. CheckThrottling(state), .. DistantLeaderFinding.Evaluate(state, thresholds), .. ProbeHistoryFinding.Evaluate(state),
+            .. CheckThrottling(state), .. DistantLeaderFinding.Evaluate(state, thresholds),
         ];
     }
 

@@ -59,8 +59,11 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// </summary>
     public bool AlertsIfLasting { get; init; }
 
+    /// <summary>What the views say in place of a first step for a notice that fires no alert. Null for any other finding.</summary>
+    public string? NoticeAdvice { get; init; }
+
     /// <summary>Whether this note keeps the views from saying that there are no problems, although no action is required.</summary>
-    public bool IsNotice { get => field || AlertsIfLasting; init; }
+    public bool IsNotice => AlertsIfLasting || NoticeAdvice is not null;
 
     /// <summary>For how long the cause has been found on this endpoint without interruption.</summary>
     public TimeSpan Age { get; init; }

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>Notes that <see cref="HistoryGuard"/> has paused puts. Clients are not affected, and writes are still measured.</summary>
+/// <summary>Reports that <see cref="HistoryGuard"/> has paused puts. Clients are not affected, so this is only a notice.</summary>
 internal static class ProbeHistoryFinding
 {
     public static IEnumerable<Finding> Evaluate(ClusterState state)
@@ -21,12 +21,15 @@ internal static class ProbeHistoryFinding
             ? $"the {DisplayFormat.FormatBytes(known)} quota"
             : $"etcd's default quota of {DisplayFormat.FormatBytes(HistoryGuard.DefaultQuota)} (the actual quota is unknown)";
         var hasWatch = state.Probes.Endpoints.Any(e => e.FindOperation(ProbeOperation.Watch) is not null);
-        var text = $"{symptom}: old revisions of the probe keys use about {DisplayFormat.FormatBytes(history.Bytes)}, "
+        var evidence = $"old revisions of the probe keys use about {DisplayFormat.FormatBytes(history.Bytes)}, "
             + $"more than a tenth of {limit}. Until the next compaction, {(hasWatch ? "the watch probe is paused and " : "")}"
             + "no-op transactions replace the puts, so writes are still measured. "
-            + (history.CompactRevision is null
-                ? "Set --auto-compaction-retention=1h on every member"
-                : "Set or shorten --auto-compaction-retention on every member");
-        return [Finding.CreateNote(AlertCatalog.DatabaseQuotaLow, null, text)];
+            + "Set --auto-compaction-mode=periodic and --auto-compaction-retention=1h, or a shorter period, on every member";
+        var notice = Finding.CreateNote(AlertCatalog.DatabaseQuotaLow, null, $"{symptom}, so the exporter has paused its puts") with
+        {
+            Evidence = evidence,
+            NoticeAdvice = "No alert fires for this. To resume the puts, enable auto-compaction in periodic mode.",
+        };
+        return [notice];
     }
 }

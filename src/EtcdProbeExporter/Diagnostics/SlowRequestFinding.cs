@@ -26,7 +26,7 @@ internal static class SlowRequestFinding
         var text = $"slow requests (\"apply request took too long\") keep occurring: {rates}";
         return Finding.CreateNote(AlertCatalog.ProbeSlowWrites, null, text) with
         {
-            IsNotice = true,
+            NoticeAdvice = "No alert fires for this, but clients may notice the delays. Start with what changed.",
             Age = state.Probes.TakenAt - rises.Min(rise => rise.Since),
         };
     }

@@ -19,6 +19,9 @@ internal sealed class FindingDocument
         "True if this info finding describes a condition that fires its alert if it lasts. It does not make the cluster unhealthy.")]
     public bool AlertsIfLasting => _finding.AlertsIfLasting;
 
+    [Description("True if this info finding is a notice, which the status page and check show instead of reporting no problems.")]
+    public bool Notice => StatusWording.IsNotice(_finding);
+
     [Description("If a degradation explains this finding, the name of its cause. do_now is then the step for that cause. Otherwise null.")]
     public string? CausedBy => _finding.CausedBy?.Cause?.Name;
 

@@ -19,9 +19,8 @@ internal static class StatusWording
         diagnosis.IsHealthy ? diagnosis.Findings.FirstOrDefault(f => f.IsNotice) : null;
 
     /// <summary>Returns what takes the place of the first step if a cluster has only notices.</summary>
-    public static string GetNoticeSentence(Diagnosis diagnosis) => FindNotice(diagnosis) is { AlertsIfLasting: false }
-        ? "No alert fires for this, but clients may notice the delays. Start with what changed."
-        : "No action is required yet, but an alert will fire if this lasts.";
+    public static string GetNoticeSentence(Diagnosis diagnosis) =>
+        FindNotice(diagnosis)?.NoticeAdvice ?? "No action is required yet, but an alert will fire if this lasts.";
 
     /// <summary>
     /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. Null if there is no problem.

@@ -27,6 +27,7 @@ public sealed class ProbeHistoryTests
 
         var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
         check.ExitCode.Should().Be(0, check.Output);
+        check.Output.Should().Contain("notice ").And.NotContain("No problems found");
 
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "300ms", "--probe.timeout", "3s"]);
@@ -36,7 +37,8 @@ public sealed class ProbeHistoryTests
                 && s.Text.Samples("etcd_probe_endpoint_large_values_lost").Any(sample => sample.Value == 0),
             "writes, leases and large values are still probed");
 
-        findings.Single(IsNotice).Should().ContainAll("watch probe is paused", "--auto-compaction-retention");
+        findings.Single(IsNotice).Should().ContainAll("watch probe is paused", "--auto-compaction-mode=periodic");
+        (await exporter.GetPageAsync("/")).Should().Contain("<title>NOTICE: ");
         paused.Attempts(member, "watch").Should().Be(0);
         paused.ClusterMetric("puts_paused").Should().Be(1);
         (await etcd.GetRevisionAsync()).Should().Be(revision, "neither check nor the exporter's startup adds a revision");

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.StatusPage;
@@ -42,6 +43,22 @@ public sealed class NoticeTests
 
         Render(new ClusterReport(AllClear(other with { Probes = other.Probes with { Name = "other" } })), AllDegraded).Should()
             .ContainAll("<title>NOTICE: prod ", "1 of 2 clusters", "<td data-of=\"Problem\">the disks are slow<");
+    }
+
+    [Fact]
+    public void Paused_puts_are_a_notice_on_every_view()
+    {
+        var state = TestClusters.Healthy();
+        var other = new ClusterReport(Diagnosis.Diagnose(state with { Probes = state.Probes with { Name = "other" } }));
+        var excess = new ExcessHistory(new ProbeHistory(300_000_000, CompactRevision: null), Quota: null);
+        var paused = new ClusterReport(Diagnosis.Diagnose(state with { Probes = state.Probes with { ExcessHistory = excess } }));
+
+        var json = JsonNode.Parse(new StatusDocument([paused], _ => null).ToString())!["clusters"]![0]!;
+
+        Render(paused).Should().ContainAll("badge notice", "paused its puts", "No alert fires").And.NotContain("No problems");
+        Render(other, paused).Should().ContainAll("1 of 2 clusters", "paused its puts");
+        StatusTextFormatter.Format(paused, useColor: false).Should().Contain("notice    etcd is not being compacted");
+        ((bool)json["healthy"]!, (bool)json["findings"]![0]!["notice"]!).Should().Be((true, true));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
@@ -123,8 +124,16 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     private bool AreFsyncsCompleting(MemberMetricsSummary? metrics) =>
         metrics is { TimeSinceFsync: { } gap } && gap < (2 * Window.Thresholds.WalFsync.GetP99(metrics)).AtLeast(MaxInterruption);
 
-    /// <summary>A backend commit makes two fsyncs, so it gets twice the time of one.</summary>
+    /// <summary>Only puts cause a commit on each probe. Without them, a member has nothing to commit unless others commit too.</summary>
     private bool HasStoppedCommitting(MemberMetricsSummary? metrics)
+    {
+        var isCommitDue = Window.State.Probes is { WriteMode: WriteMode.Put, ExcessHistory: null }
+            || Window.Members.Any(member => member.Metrics.BackendCommit is not null && !HasCommitGap(member.Metrics));
+        return isCommitDue && HasCommitGap(metrics);
+    }
+
+    /// <summary>A backend commit makes two fsyncs, so it gets twice the time of one.</summary>
+    private bool HasCommitGap(MemberMetricsSummary? metrics)
     {
         if (metrics?.BackendCommit is not { } commits)
         {

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd.Sampling;
@@ -41,6 +42,24 @@ public sealed class DegradationStepTests
         _cluster.Run(30, SlowDisk, SlowDisk, new(5, 5) { Stall = StallLocation.Disk })[^1].Findings
             .Should().NotContain(finding => finding.StepText.Contains(Phrases.TransferLeadership));
 
+    /// <summary>A no-op write leaves the backend nothing to commit.</summary>
+    [Theory]
+    [InlineData(WriteMode.Put, 0, false)]
+    [InlineData(WriteMode.Commit, 0, true)]
+    [InlineData(WriteMode.Commit, 20, false)]
+    internal void Window_without_commits_is_a_problem_of_its_own_only_if_commits_are_due(WriteMode mode, int otherCommits, bool isExplained)
+    {
+        var other = Healthy with { Metrics = Healthy.Metrics with { BackendCommit = Disk((0.001, otherCommits)) } };
+        var slow = SlowDisk with { Metrics = SlowDisk.Metrics with { BackendCommit = Disk((0.001, 0)) } };
+        _cluster.WriteMode = mode;
+        _cluster.Run(30, other, slow, other);
+
+        var stalled = slow with { Put = 5, State = EndpointState.ApplyStalled, Stall = StallLocation.Apply };
+        var stall = _cluster.Run(30, other, stalled, other)[^1].Findings.Single(f => f.Cause?.State == EndpointState.ApplyStalled);
+
+        (stall.CausedBy is not null).Should().Be(isExplained);
+    }
+
     [Fact]
     public void Step_stays_the_same_in_the_pauses_of_a_slow_disk()
     {
@@ -62,8 +81,7 @@ public sealed class DegradationStepTests
     [Fact]
     public void Undetermined_step_is_only_the_check_for_the_signal_that_rose_most()
     {
-        var member = new SimulatedMember(2, 2).With("CPU used", 0.2).With("slow watchers", 30).With("pending proposals", 5000)
-            .With("Watch requests", 5);
+        var member = new SimulatedMember(2, 2).With("slow watchers", 30).With("pending proposals", 5000).With("Watch requests", 5);
 
         GetStep(member, new(2, 2), new(2, 2)).Should()
             .StartWith("Cause not determined. The largest change is in slow watchers. Find the client that reads its watches too slowly")

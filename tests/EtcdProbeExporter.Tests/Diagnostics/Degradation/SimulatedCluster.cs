@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
@@ -36,6 +37,8 @@ internal sealed class SimulatedCluster
     /// <summary>Whether the exporter sees an election in each interval.</summary>
     public bool HoldsElections { get; set; }
 
+    public WriteMode WriteMode { get; set; } = WriteMode.Put;
+
     public Thresholds Thresholds
     {
         get => _memory.Thresholds;
@@ -67,6 +70,7 @@ internal sealed class SimulatedCluster
         var snapshot = TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Probes)]) with
         {
             TakenAt = _now,
+            WriteMode = WriteMode,
             TakenAtUtc = TestClusters.Now + (_now - Instant.Origin),
         };
         var state = new ClusterState(snapshot, endpoints, ClusterView.Create(endpoints), SplitBrainStatus.None)
