@@ -966,7 +966,7 @@ groups:
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
+          not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction in periodic mode. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
           otherwise: "Find what fills the database, and stop its growth. Defragmentation frees only the unused space."
       # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp
@@ -1007,7 +1007,7 @@ groups:
             Do now: Check that compaction runs. If it does, find the client whose data grows.
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction as the runbook describes. Otherwise, find the client whose data keeps growing."
+          otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction in periodic mode, as the runbook describes. Otherwise, find the client whose data keeps growing."
       - alert: EtcdWatchStarved
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_watch_delay_beside_reads_seconds{${probe_selector}} >= 0.5) ${join_member})
