@@ -77,6 +77,28 @@ public sealed class RunbookMemberTests
         await StartAndExpectAsync(node, "waiting for a quorum");
     }
 
+    [NodeFact]
+    public async Task Member_is_removed_only_once_it_is_gone_and_can_then_be_replaced()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian]);
+        var leader = await cluster.GetLeaderAsync();
+        var lost = cluster.Nodes.First(node => node != leader);
+        var others = cluster.Nodes.Where(node => node != lost).ToList();
+        string[] removal =
+        [
+            $"ETCDCTL_ENDPOINTS={string.Join(',', others.Select(node => node.Endpoint))}",
+            NameLostMember.Replace("m1", lost.Name, StringComparison.Ordinal), RemoveLostMember,
+        ];
+        await cluster.PasteAsync(leader, removal).StopsAsync($"STOP: {lost.Name} still responds");
+
+        await lost.StopEtcdAsync();
+        await lost.RunAsync("rm -rf /var/lib/etcd/default");
+
+        (await cluster.PasteAsync(leader, removal).SucceedsAsync()).Should().Contain($"OK: {lost.Name} has been removed");
+        await cluster.PasteAsync(leader, removal).StopsAsync("STOP: the member list must have exactly one member named");
+        await cluster.ReplaceMemberAsync(lost, others);
+    }
+
     [NodeFact("3.4", "3.5", "strace")]
     public async Task Slow_disk_logs_the_line_that_the_runbook_names_with_both_loggers()
     {

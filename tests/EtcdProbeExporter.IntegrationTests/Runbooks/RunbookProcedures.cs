@@ -23,6 +23,10 @@ internal static class RunbookProcedures
 
     public static string Replace => Find("MemberWillNotStart", "member add");
 
+    public static string NameLostMember => Find("MemberWillNotStart", "export LOST_MEMBER");
+
+    public static string RemoveLostMember => Find("MemberWillNotStart", "has been removed");
+
     public static string ShowSizes => Find("DatabaseSpace", "(Endpoint|dbSize");
 
     public static string ShowUsage => Find("DatabaseSpace", "etcd_usage() {");
