@@ -28,7 +28,8 @@ internal sealed record PromQlCheck(string Panel, string Expression, string Time,
         var file = Path.GetTempFileName();
         try
         {
-            await File.WriteAllTextAsync(file, JsonSerializer.Serialize(new { tests = new[] { test } }));
+            // promtool loads samples only up to the last multiple of the evaluation interval, which is 1m by default.
+            await File.WriteAllTextAsync(file, JsonSerializer.Serialize(new { evaluation_interval = interval, tests = new[] { test } }));
             (await Promtool.TestRulesAsync("promtool", file)).Should().Contain("SUCCESS");
         }
         finally
