@@ -37,9 +37,12 @@ internal static class Dashboards
 
     internal sealed record Query(string Panel, string Type, string Legend, string Expression)
     {
+        /// <summary>The shortest step that Grafana uses, such as <c>1m</c>, or null to use the data source's scrape interval.</summary>
+        public string? MinStep { get; init; }
+
         /// <summary>Whether the query has data only during a certain fault, or only if the site's own job scrapes etcd.</summary>
         public bool IsConditional =>
-            Legend is "requests fail or are slow" or "other problems" or "no problem" or "no leader" or "exporter" or "{{member_name}}";
+            Legend is "requests fail or are slow" or "other problems" or "no problem" or "no leader" or "{{member_name}}";
     }
 
     internal sealed record Dashboard(string File, JsonElement Json)
@@ -57,14 +60,22 @@ internal static class Dashboards
         public IEnumerable<Query> Queries =>
             from panel in Panels
             from target in panel.GetProperty("targets").EnumerateArray()
-            select new Query(GetText(panel, "title"), GetText(panel, "type"), GetText(target, "legendFormat"), GetText(target, "expr"));
+            select new Query(GetText(panel, "title"), GetText(panel, "type"), GetText(target, "legendFormat"), GetText(target, "expr"))
+            {
+                MinStep = FindText(panel, "interval"),
+            };
 
-        public IEnumerable<string> AnnotationQueries =>
-            Json.GetProperty("annotations").GetProperty("list").EnumerateArray().Select(a => GetText(a, "expr"));
+        public IEnumerable<Query> Annotations => Json.GetProperty("annotations").GetProperty("list").EnumerateArray()
+            .Select(a => new Query(GetText(a, "name"), "annotation", "", GetText(a, "expr")) { MinStep = FindText(a, "step") });
+
+        public IEnumerable<string> AnnotationQueries => Annotations.Select(annotation => annotation.Expression);
 
         public static IEnumerable<JsonElement> GetPanels(JsonElement item) =>
             GetText(item, "type") == "row" ? item.GetProperty("panels").EnumerateArray() : [item];
 
         private static string GetText(JsonElement element, string property) => element.GetProperty(property).GetString()!;
+
+        private static string? FindText(JsonElement element, string property) =>
+            element.TryGetProperty(property, out var value) ? value.GetString() : null;
     }
 }

@@ -21,9 +21,12 @@ public sealed class ShardingTests : IAsyncLifetime
     /// <summary>One cluster of each shard, in the order of the shards.</summary>
     private static readonly string[] Faulty = ["c2", "c6", "c5", "c0"];
 
-    /// <summary>Panels that need TLS, etcd 3.6 or peers.</summary>
+    /// <summary>Panels that need TLS, etcd 3.6, peers or a new connection.</summary>
     private static readonly string[] MayBeEmpty =
-        ["Time until certificate expiry", "Database quota usage", "Peer round-trip time (p99)", "Peer traffic sent"];
+    [
+        "Time until certificate expiry", "Database quota usage", "Peer round-trip time (p99)", "Peer traffic sent",
+        "Connection setup latency (p99)",
+    ];
 
     private readonly Stack<IAsyncDisposable> _resources = [];
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-sharding-");

@@ -38,6 +38,7 @@ public sealed class DashboardDeploymentTests
         ["member down"] = Healthy with { States = ["healthy", "healthy", "unreachable"] },
         ["member frozen"] = Healthy with { States = ["healthy", "healthy", "unresponsive"] },
         ["member stalled"] = Healthy with { States = ["healthy", "healthy", "write_stalled"] },
+        ["slow disk"] = Healthy with { HasSlowDisk = true },
         ["quorum lost"] = Healthy with { States = ["no_leader", "unreachable", "unreachable"] },
         ["split brain and alarm"] = Healthy with { SplitBrain = "confirmed", HasAlarm = true },
     };
@@ -72,9 +73,9 @@ public sealed class DashboardDeploymentTests
         [
             .. Queries.Where(query => !query.IsConditional)
                 .Select(query => Expect(query.Panel, $"absent({Expand(query.Expression)})", null)),
-            .. Values(("Unwritable clusters", 0), ("Clusters with conflicting leaders", 0), ("Unhealthy endpoints", 0), ("Writable", 1)),
+            .. Values(("Unwritable clusters", 0), ("Conflicting leaders", 0), ("Unhealthy endpoints", 0), ("Writable", 1)),
             .. Values(("Split brain", 0), ("Failure tolerance", 1), ("Healthy voters", 3), ("Active alarms", 0)),
-            .. Values(("Time without a leader", 0), ("Probe failures by reason", 0)),
+            .. Values(("Time without a leader", 0), ("Probe failures by reason", 0), ("Paused puts", 0)),
             Count("Leader", 1, ("leader_name", "m0")),
         ]);
 
@@ -90,7 +91,7 @@ public sealed class DashboardDeploymentTests
     [ToolFact("promtool")]
     public Task Evidence_of_a_split_brain_from_one_exporter_is_shown() => RunAsync(
         [Healthy, Clusters["split brain and alarm"] with { Instance = "b:10379" }],
-        Values(("Clusters with conflicting leaders", 1), ("Split brain", 3), ("Active alarms", 1)));
+        Values(("Conflicting leaders", 1), ("Split brain", 3), ("Active alarms", 1)));
 
     [ToolFact("promtool")]
     public Task Leader_in_the_highest_term_is_shown_if_exporters_disagree() => RunAsync(
@@ -102,7 +103,7 @@ public sealed class DashboardDeploymentTests
         [CutOff],
         [
             .. Values(("Unwritable clusters", 1), ("Unhealthy endpoints", 3), ("Writable", 0), ("Failure tolerance", -2)),
-            .. Values(("Clusters with conflicting leaders", null), ("Split brain", null), ("Leader", null)),
+            .. Values(("Conflicting leaders", null), ("Split brain", null), ("Leader", null)),
             .. Values(("Active alarms", null), ("Time without a leader", null), ("Consistency violations", null)),
             .. Values(("Member list mismatches", null), ("Leader changes per hour (worst 10)", null), ("Leader and term changes", null)),
         ]);
@@ -114,7 +115,8 @@ public sealed class DashboardDeploymentTests
     public Task Sidecars_with_the_same_local_address_are_shown_as_separate_endpoints(string endpoint) => RunAsync(
         Sidecars(endpoint, "healthy"),
         [
-            .. Values(("Unhealthy endpoints", 0), ("Healthy voters", 3), ("Leader claims", 1), ("Failure tolerance", null)),
+            .. Values(("Unhealthy endpoints", 0), ("Healthy voters", 3), ("Failure tolerance", null)),
+            .. Values(("Leader and cluster ID agreement", 1)),
             Status(0),
             .. Queries.Where(query => query.Legend != "status" && Regex.IsMatch(query.Expression, @"by \([^)]*display_name"))
                 .Select(query => Expect(query.Panel, $"count(group by (display_name) ({Expand(query.Expression)}))", 3)),
@@ -185,10 +187,17 @@ public sealed class DashboardDeploymentTests
         ]);
 
     [ToolFact("promtool")]
-    public Task Sidecars_of_an_older_release_keep_their_own_lines_and_get_no_false_status() => RunAsync(
-        Sidecars("127.0.0.1:2379", "unreachable").SelectMany(sidecar => sidecar.GetSeries(Job))
-            .Where(input => !input.Series.Contains("state_code", StringComparison.Ordinal)),
-        [Count("Time since last successful put", 3), Status(null)]);
+    public Task Slow_disk_needs_attention_even_if_another_exporter_is_cut_off() => RunAsync([Clusters["slow disk"], CutOff], [Status(0.5)]);
+
+    [ToolFact("promtool")]
+    public Task Slow_disk_needs_attention_if_only_one_exporter_reports_the_member_as_slow() => RunAsync(
+        [Clusters["slow disk"], new("b:10379") { States = ["healthy", "healthy", "slow"] }],
+        [Status(0.5)]);
+
+    [ToolFact("promtool")]
+    public Task Puts_that_one_exporter_has_paused_are_shown() => RunAsync(
+        [Healthy, new("b:10379") { ArePutsPaused = true }],
+        Values(("Paused puts", 1)));
 
     [ToolFact("promtool")]
     public Task Apply_backlog_of_under_a_minute_is_shown() => RunAsync(
@@ -196,10 +205,9 @@ public sealed class DashboardDeploymentTests
         [Expect("Backlog", $"max({Expand(Queries.Single(query => query.Legend == "{{display_name}} backlog").Expression)})", 2)]);
 
     [ToolFact("promtool")]
-    public Task Latency_is_shown_for_an_older_exporter_that_two_Prometheus_replicas_scrape() => RunAsync(
+    public Task Latency_is_shown_for_an_exporter_that_two_Prometheus_replicas_scrape() => RunAsync(
         from replica in Enumerable.Range(0, 2)
         from input in Healthy.GetSeries(Job)
-        where !input.Series.Contains("state_code", StringComparison.Ordinal)
         select (input.Series.Replace("{", $"{{replica=\"{replica}\",", StringComparison.Ordinal), input.Values),
         [Count("Put latency (p99)", 3)]);
 
@@ -207,18 +215,23 @@ public sealed class DashboardDeploymentTests
     public Task Latency_is_shown_with_a_scrape_interval_of_two_minutes() =>
         PromQlCheck.RunAsync("2m", Healthy.GetSeries(Job), [Count("Put latency (p99)", 3) with { Time = "11m30s" }]);
 
-    /// <summary>Grafana's step is never shorter than the panel's minimum interval. The points fall between the scrapes.</summary>
     [ToolFact("promtool")]
-    public Task Member_timelines_have_no_gaps_with_a_scrape_interval_of_two_minutes() => PromQlCheck.RunAsync(
+    public Task Leader_changes_are_marked_with_a_scrape_interval_of_two_minutes() => PromQlCheck.RunAsync(
         "2m",
         Healthy.GetSeries(Job),
-        from panel in Dashboards.All.SelectMany(dashboard => dashboard.Panels)
-        let title = panel.GetProperty("title").GetString()!
-        where title.StartsWith("Member state", StringComparison.Ordinal)
-        let step = panel.GetProperty("interval").GetString()!
-        let query = Queries.Single(query => query.Panel == title).Expression.Replace("$__interval", step)
+        Annotations.Where(query => query.Contains("leader_changes", StringComparison.Ordinal))
+            .Select(query => Expect("Leader changes", $"count({Expand(query)})", 1) with { Time = "11m30s" }));
+
+    /// <summary>Grafana's rate interval is four times the data source's scrape interval. The points fall between the scrapes.</summary>
+    [ToolFact("promtool")]
+    public Task Member_timelines_have_no_gaps_if_the_data_source_has_the_scrape_interval_of_two_minutes() => PromQlCheck.RunAsync(
+        "2m",
+        Healthy.GetSeries(Job),
+        from timeline in Queries
+        where timeline.Panel.StartsWith("Member state", StringComparison.Ordinal)
+        let query = Dashboards.Expand(timeline.Expression, ("__interval", timeline.MinStep ?? "2m"), ("__rate_interval", "8m"))
         from second in Enumerable.Range(0, 8).Select(point => 601 + (15 * point))
-        select Expect(title, $"count({Expand(query)})", 3) with { Time = $"{second}s" });
+        select Expect(timeline.Panel, $"count({query})", 3) with { Time = $"{second}s" });
 
     [ToolFact("promtool")]
     public Task Leader_with_the_default_name_is_shown_by_its_endpoint() => RunAsync(
@@ -301,14 +314,14 @@ public sealed class DashboardDeploymentTests
     }
 
     /// <summary>Expects the code in the Status column of the overview.</summary>
-    private static PromQlCheck Status(int? code) =>
+    private static PromQlCheck Status(double code) =>
         Expect("Status", $"sum({Expand(Queries.Single(query => query.Legend == "status").Expression)})", code);
 
     private static string GetFirstQuery(string panel) => Expand(Queries.First(query => query.Panel == panel).Expression);
 
     private static string Expand(string query, string job = Job) => Dashboards.Expand(query, ("job", job));
 
-    private static PromQlCheck Expect(string panel, string expression, int? value) =>
+    private static PromQlCheck Expect(string panel, string expression, double? value) =>
         new(panel, expression, "10m", value is null ? [] : [("{}", value.Value)]);
 
     private static Task RunAsync(SimulatedExporter[] exporters, IEnumerable<PromQlCheck> checks) =>

@@ -30,13 +30,18 @@ internal sealed record SimulatedExporter(string Instance)
 
     public bool HasAlarm { get; init; }
 
+    public bool ArePutsPaused { get; init; }
+
+    /// <summary>Whether the exporter diagnoses a slow disk, which it can do while every endpoint is healthy.</summary>
+    public bool HasSlowDisk { get; init; }
+
     private IEnumerable<int> Probed => Enumerable.Range(0, 3).Where(member => States[member] is not null);
 
     private int Responding => Probed.Count(Responds);
 
     private bool IsWritable => States.Contains("healthy");
 
-    private string? Cause => States.FirstOrDefault(state => state is not (null or "healthy"));
+    private string? Cause => States.FirstOrDefault(state => state is not (null or "healthy")) ?? (HasSlowDisk ? "slow_disk" : null);
 
     /// <summary>Returns the series and their values in promtool's notation, with one sample per minute.</summary>
     public IEnumerable<(string Series, string Values)> GetSeries(string job)
@@ -77,6 +82,7 @@ internal sealed record SimulatedExporter(string Instance)
         List<(string, string)> series =
         [
             Gauge("cluster_writable", labels, IsWritable),
+            Gauge("cluster_puts_paused", labels, ArePutsPaused),
             Gauge("cluster_has_leader", labels, IsWritable),
             Gauge("cluster_incident_open", labels, Cause is not null),
             Gauge("cluster_success", put, IsWritable),
@@ -121,6 +127,7 @@ internal sealed record SimulatedExporter(string Instance)
         if (Cause is not null)
         {
             series.Add(Gauge("cluster_incident_info", $"{labels},cause=\"{Cause}\"", 1));
+            series.Add(Gauge("cluster_cause_info", $"{labels},cause=\"{Cause}\",first_step=\"Fix it.\"", 1));
             series.Add(Gauge("cluster_diagnosis_rank", $"{labels},diagnosis=\"{Cause}\",first_step=\"Fix it.\"", IsWritable ? 1 : 5));
         }
 

@@ -63,8 +63,8 @@ public sealed class DashboardColorTests
     [Theory]
     [InlineData("Unwritable clusters", 0, "0", GrafanaDisplay.Green)]
     [InlineData("Unwritable clusters", 1, "1", GrafanaDisplay.Red)]
-    [InlineData("Clusters with conflicting leaders", 0, "0", GrafanaDisplay.Green)]
-    [InlineData("Clusters with conflicting leaders", 1, "1", GrafanaDisplay.Red)]
+    [InlineData("Conflicting leaders", 0, "0", GrafanaDisplay.Green)]
+    [InlineData("Conflicting leaders", 1, "1", GrafanaDisplay.Red)]
     [InlineData("Unhealthy endpoints", 0, "0", GrafanaDisplay.Green)]
     [InlineData("Unhealthy endpoints", 1, "1", GrafanaDisplay.Orange)]
     [InlineData("Lowest failure tolerance", 1, "1", GrafanaDisplay.Green)]
@@ -75,10 +75,21 @@ public sealed class DashboardColorTests
     [InlineData("Writable", 0, "no", GrafanaDisplay.Red)]
     [InlineData("Split brain", 0, "none", GrafanaDisplay.Green)]
     [InlineData("Split brain", 2, "suspected", GrafanaDisplay.Red)]
-    [InlineData("Leader claims", 1, "1", GrafanaDisplay.Green)]
-    [InlineData("Leader claims", 2, "2", GrafanaDisplay.Red)]
     public void Stat_panel_colors_its_value(string title, int value, string text, string color) =>
         GrafanaDisplay.Show(GetDefaults(GetPanels("stat").Single(panel => GetTitle(panel) == title)), value).Should().Be((text, color));
+
+    /// <summary>The cell is orange for any text without a mapping, so a reworded query would make a healthy cluster look faulty.</summary>
+    [Fact]
+    public void Diagnosis_of_a_healthy_cluster_is_green()
+    {
+        var panel = GetPanels("table").Single(panel => GetTitle(panel) == "Diagnosis");
+        var query = panel["targets"]!.AsArray().Single(target => (string?)target!["legendFormat"] == "no problem")!;
+        var properties = panel["fieldConfig"]!["overrides"]![0]!["properties"]!.AsArray();
+        var mappings = properties.Single(property => (string?)property!["id"] == "mappings")!["value"]![0]!["options"]!.AsObject();
+        var green = mappings.Single(mapping => (string?)mapping.Value!["color"] == "dark-green");
+
+        ((string?)query["expr"]).Should().Contain($"\"diagnosis\", \"{green.Key}\"");
+    }
 
     /// <summary>
     /// Grafana lists the states in the legend only if the color mode is neither continuous, which is the panel's default, nor thresholds

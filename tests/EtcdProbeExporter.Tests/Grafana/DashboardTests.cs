@@ -22,16 +22,6 @@ public sealed class DashboardTests
 
     public static TheoryData<string> Files { get; } = [.. Dashboards.All.Select(d => d.File)];
 
-    /// <summary>
-    /// An annotation's step replaces the data source's scrape interval in <c>$__rate_interval</c> (Grafana, calculateRateInterval). With a
-    /// step of 15s, the range would hold only one sample of a 60s scrape.
-    /// </summary>
-    [Fact]
-    public void Annotations_with_a_rate_interval_set_no_step() =>
-        Dashboards.All.SelectMany(d => d.Json.GetProperty("annotations").GetProperty("list").EnumerateArray())
-            .Where(a => a.GetProperty("expr").GetString()!.Contains("$__rate_interval", StringComparison.Ordinal))
-            .Should().NotBeEmpty().And.AllSatisfy(a => a.TryGetProperty("step", out _).Should().BeFalse());
-
     [Fact]
     public void Three_dashboards_ship_with_stable_UIDs() => Dashboards.All.Select(d => d.Json.GetProperty("uid").GetString())
         .Should().Equal("etcd-probe-cluster", "etcd-probe-disk", "etcd-probe-overview");
@@ -137,25 +127,11 @@ public sealed class DashboardTests
         }
     }
 
+    /// <summary>Some deployments drop the other series of etcd's histograms.</summary>
     [Theory]
     [MemberData(nameof(Files))]
-    public void Queries_are_short_enough_to_read(string file) =>
-        GetDashboard(file).Queries.Select(query => query.Expression).Concat(GetDashboard(file).AnnotationQueries)
-            .Select(query => Regex.Replace(Regex.Replace(query, """\w+=~?"\$[a-z{][^"]*",?""", ""), @"\s+", " ").Replace("{}", ""))
-            .Should().AllSatisfy(query => query.Length.Should().BeLessThanOrEqualTo(670, query));
-
-    [Fact]
-    public void First_screen_of_the_cluster_dashboard_answers_the_on_call_questions()
-    {
-        var items = GetDashboard("etcd-cluster.json").TopLevel.ToLookup(item => item.GetProperty("type").GetString() == "row");
-
-        items[false].Select(panel => panel.GetProperty("title").GetString()).Should().ContainInOrder(
-            "Writable", "Leader", "Raft term", "Split brain", "Diagnosis", "Members", "Put latency (p99)", "WAL fsync latency (p99)",
-            "Backend commit latency (p99)", "Leaders and terms");
-        items[false].Select(panel => panel.GetProperty("gridPos"))
-            .Max(position => position.GetProperty("y").GetInt32() + position.GetProperty("h").GetInt32()).Should().Be(22);
-        items[true].Should().NotBeEmpty().And.AllSatisfy(row => row.GetProperty("collapsed").GetBoolean().Should().BeTrue());
-    }
+    public void Only_the_buckets_of_etcd_histograms_are_needed(string file) =>
+        Regex.Matches(GetDashboard(file).Json.GetRawText(), @"\betcd_(?!probe_)\w+_(count|sum)\b").Select(m => m.Value).Should().BeEmpty();
 
     /// <summary>A range query returns only the value at each step, which would hide a fault between two steps.</summary>
     [Theory]

@@ -8,6 +8,9 @@ namespace EtcdProbeExporter.Tests.Grafana;
 /// </summary>
 public sealed class PanelSchemaTests
 {
+    /// <summary>Grafana 12.0 wraps a table's text only with this option. The schema's release has <c>custom/wrapText</c> instead.</summary>
+    private const string Grafana12WrapText = "custom/cellOptions/wrapText";
+
     private static readonly JsonElement Schema = JsonDocument.Parse(
         File.ReadAllText(Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Grafana/panel-schema.json"))).RootElement;
 
@@ -28,6 +31,7 @@ public sealed class PanelSchemaTests
             return FindUnknown(panel, Schema.GetProperty("panel"), "")
                 .Concat(FindUnknown(panel.GetProperty("options"), type.GetProperty("options"), "options"))
                 .Concat(FindUnknown(custom, type.GetProperty("custom"), "custom"))
+                .Where(unknown => unknown != Grafana12WrapText)
                 .Select(unknown => $"{panel.GetProperty("title").GetString()}: {unknown}");
         }).Should().BeEmpty();
     }
