@@ -48,7 +48,15 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     /// <summary>Returns whether both endpoints have the same label and address, so that results of one also describe the other.</summary>
     public bool IsSameEndpoint(EndpointAddress other) => Label == other.Label && Authority == other.Authority;
 
-    public override string ToString() => Socket is null ? $"{Scheme}://{Authority}" : $"{(IsTls ? "unixs" : "unix")}://{Socket.Path}";
+    public override string ToString()
+    {
+        if (Socket is null)
+        {
+            return $"{Scheme}://{Authority}";
+        }
+
+        return IsTls ? $"unixs://{Socket.Path}" : $"unix://{Socket.Path}";
+    }
 
     /// <summary>
     /// Returns whether a client URL from the member list is a loopback address or a Unix socket. A TCP URL has a scheme, host and port, but
@@ -56,9 +64,11 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     /// </summary>
     public static bool IsLoopbackUrl(string url)
     {
-        var authority = url.AsSpan(url.IndexOf("://", StringComparison.Ordinal) is >= 0 and var scheme ? scheme + 3 : 0);
-        var port = authority.LastIndexOf(':');
-        return UnixSocketUrl.Parse(url) is not null || IsLoopbackHost(authority[..(port < 0 ? authority.Length : port)].Trim("[]"));
+        var schemeEnd = url.IndexOf("://", StringComparison.Ordinal);
+        var authority = url.AsSpan(schemeEnd < 0 ? 0 : schemeEnd + "://".Length);
+        var colon = authority.LastIndexOf(':');
+        var host = colon < 0 ? authority : authority[..colon];
+        return UnixSocketUrl.Parse(url) is not null || IsLoopbackHost(host.Trim("[]"));
     }
 
     /// <summary>Returns whether a client URL from the member list is the Unix socket with the given <see cref="Authority"/>.</summary>
@@ -82,16 +92,31 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
         }
 
         var parts = text.Split("://", 2);
-        var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : tlsByDefault ? "https" : "http";
+        var defaultScheme = tlsByDefault ? "https" : "http";
+        var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : defaultScheme;
+        if (scheme is not ("http" or "https"))
+        {
+            return (null, "unsupported scheme; use http://, https://, unix:// or unixs://");
+        }
 
         // Other tools print endpoints with a trailing slash, which is ignored.
         var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
-        var (host, port, authorityError) = HostAndPort.Parse(authority);
-        var error = scheme is not ("http" or "https") ? "unsupported scheme; use http://, https://, unix:// or unixs://"
-            : authority.Contains('@') ? CredentialsError
-            : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint must not contain a path or query"
-            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? WhitespaceError
-            : authorityError;
-        return (error is null ? new EndpointAddress(scheme, host, port) : null, error);
+        if (authority.Contains('@'))
+        {
+            return (null, CredentialsError);
+        }
+
+        if (authority.IndexOfAny(['/', '?', '#', '\\']) >= 0)
+        {
+            return (null, "an endpoint must not contain a path or query");
+        }
+
+        if (authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)))
+        {
+            return (null, WhitespaceError);
+        }
+
+        var (host, port, error) = HostAndPort.Parse(authority);
+        return error is null ? (new EndpointAddress(scheme, host, port), null) : (null, error);
     }
 }

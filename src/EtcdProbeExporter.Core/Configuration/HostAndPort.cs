@@ -26,9 +26,17 @@ internal static partial class HostAndPort
         }
 
         var parts = text.Split(':');
-        return parts.Length > 2 ? ParseUnbracketedIpv6(text)
-            : HostName.Normalize(parts[0]) is { } host ? ParsePortSuffix(host, text[parts[0].Length..])
-            : Failure(parts[0].Length == 0 ? "the host is missing" : "invalid host name or IP address");
+        if (parts.Length > 2)
+        {
+            return ParseUnbracketedIpv6(text);
+        }
+
+        if (HostName.Normalize(parts[0]) is not { } host)
+        {
+            return Failure(parts[0].Length == 0 ? "the host is missing" : "invalid host name or IP address");
+        }
+
+        return ParsePortSuffix(host, text[parts[0].Length..]);
     }
 
     /// <summary>Parses an IPv6 address without brackets. The last group could be a port, so ambiguous input is rejected.</summary>
@@ -45,11 +53,20 @@ internal static partial class HostAndPort
         };
     }
 
-    private static (string, int, string?) ParsePortSuffix(string host, string rest) =>
-        rest.Length == 0 ? (host, EndpointAddress.DefaultPort, null)
-        : rest[0] != ':' ? Failure("expected a colon between the closing bracket and the port, as in [::1]:2379")
-        : ParsePort(rest[1..]) is { } port ? (host, port, null)
-        : Failure("the port must be a number from 1 to 65535");
+    private static (string, int, string?) ParsePortSuffix(string host, string rest)
+    {
+        if (rest.Length == 0)
+        {
+            return (host, EndpointAddress.DefaultPort, null);
+        }
+
+        if (rest[0] != ':')
+        {
+            return Failure("expected a colon between the closing bracket and the port, as in [::1]:2379");
+        }
+
+        return ParsePort(rest[1..]) is { } port ? (host, port, null) : Failure("the port must be a number from 1 to 65535");
+    }
 
     private static int? ParsePort(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is >= 1 and <= 65535 ? port : null;

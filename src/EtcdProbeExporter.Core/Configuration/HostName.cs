@@ -15,11 +15,16 @@ internal static partial class HostName
 
     public static string FormatForUrl(string host) => host.Contains(':') ? $"[{host}]" : host;
 
-    public static string? NormalizeIpv6(string text) =>
-        Ipv6Regex().Match(text).Groups is var parts && IPAddress.TryParse(parts["number"].Value, out var address)
-        && address.AddressFamily == AddressFamily.InterNetworkV6
-            ? parts["zone"].Success ? $"{address}%{parts["zone"]}" : $"{address}"
-            : null;
+    public static string? NormalizeIpv6(string text)
+    {
+        var parts = Ipv6Regex().Match(text).Groups;
+        if (!IPAddress.TryParse(parts["number"].Value, out var address) || address.AddressFamily != AddressFamily.InterNetworkV6)
+        {
+            return null;
+        }
+
+        return parts["zone"].Success ? $"{address}%{parts["zone"]}" : $"{address}";
+    }
 
     /// <summary>Accepts only a full dotted quad. Sockets would interpret 10.1 or 0x7f.1 as an unintended address.</summary>
     public static string? NormalizeIpv4(string text) =>
@@ -32,10 +37,14 @@ internal static partial class HostName
         {
             // GetAscii is used only for non-ASCII names because it would reject the underscores in container names.
             var name = (text.All(char.IsAscii) ? text : new IdnMapping().GetAscii(text.ToLowerInvariant())).ToLowerInvariant();
-            var last = name.TrimEnd('.').Split('.')[^1];
-            return name.Length > MaxLength || !DnsNameRegex().IsMatch(name) ? null
-                : last.All(char.IsAsciiDigit) || last.StartsWith("0x", StringComparison.Ordinal) ? NormalizeIpv4(name)
-                : name;
+            if (name.Length > MaxLength || !DnsNameRegex().IsMatch(name))
+            {
+                return null;
+            }
+
+            var lastLabel = name.TrimEnd('.').Split('.')[^1];
+            var isNumeric = lastLabel.All(char.IsAsciiDigit) || lastLabel.StartsWith("0x", StringComparison.Ordinal);
+            return isNumeric ? NormalizeIpv4(name) : name;
         }
         catch (ArgumentException)
         {

@@ -14,9 +14,17 @@ internal static class MetricsUrlTemplate
     /// <summary>
     /// Gets the endpoint's own URL, falling back to the cluster's template and then to <c>/metrics</c> at the client address.
     /// </summary>
-    public static Uri Resolve(ClusterConfiguration cluster, EndpointAddress endpoint) =>
-        endpoint.MetricsUrl ?? Expand(cluster.MetricsUrl ?? GetClientUrl(endpoint), endpoint.Host).Url
-        ?? throw new UriFormatException($"metrics_url is not a valid URL for the endpoint {endpoint}");
+    public static Uri Resolve(ClusterConfiguration cluster, EndpointAddress endpoint)
+    {
+        if (endpoint.MetricsUrl is { } url)
+        {
+            return url;
+        }
+
+        var template = cluster.MetricsUrl ?? GetClientUrl(endpoint);
+        return Expand(template, endpoint.Host).Url
+            ?? throw new UriFormatException($"metrics_url is not a valid URL for the endpoint {endpoint}");
+    }
 
     /// <summary>Returns the Unix socket over which the URL from <see cref="Resolve"/> must be requested, or null for TCP.</summary>
     public static UnixSocketAddress? GetSocket(ClusterConfiguration cluster, EndpointAddress endpoint) =>
@@ -36,6 +44,13 @@ internal static class MetricsUrlTemplate
         template.Contains(HostPlaceholder, StringComparison.Ordinal) ? Expand(template).Error
         : $"the URL must contain {HostPlaceholder} because each member has its own address; alternatively, set metrics_url on each endpoint";
 
-    private static string GetClientUrl(EndpointAddress endpoint) =>
-        endpoint.Socket is not { } socket ? $"{endpoint}" : endpoint.IsTls ? $"https://{socket.ServerName}" : "http://localhost";
+    private static string GetClientUrl(EndpointAddress endpoint)
+    {
+        if (endpoint.Socket is not { } socket)
+        {
+            return endpoint.ToString();
+        }
+
+        return endpoint.IsTls ? $"https://{socket.ServerName}" : "http://localhost";
+    }
 }

@@ -26,12 +26,14 @@ internal static partial class UnixSocketUrl
     }
 
     /// <summary>Returns why a socket path is invalid, or null. The message never includes the path, which may contain a password.</summary>
-    public static string? Validate(string path) =>
-        path.Length == 0 || path.EndsWith('/') ? "expected the path of a socket, as in unix:///run/etcd.sock"
-        : path.Split('/')[0].LastIndexOf('@') > 0 ? EndpointAddress.CredentialsError
-        : path.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? EndpointAddress.WhitespaceError
-        : Encoding.UTF8.GetByteCount(path) > MaxPathSize ? $"the path of a socket must not be longer than {MaxPathSize} bytes"
-        : null;
+    public static string? Validate(string path) => path switch
+    {
+        "" or [.., '/'] => "expected the path of a socket, as in unix:///run/etcd.sock",
+        _ when path.Split('/')[0].LastIndexOf('@') > 0 => EndpointAddress.CredentialsError,
+        _ when path.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) => EndpointAddress.WhitespaceError,
+        _ when Encoding.UTF8.GetByteCount(path) > MaxPathSize => $"the path of a socket must not be longer than {MaxPathSize} bytes",
+        _ => null,
+    };
 
     /// <summary>Matches the scheme. <c>unix:2379</c> is excluded, because it is a host named unix with a port.</summary>
     [GeneratedRegex(@"\A(?i:unix(?<tls>s)?):(?![0-9]+/?\z)(//)?", RegexOptions.CultureInvariant)]

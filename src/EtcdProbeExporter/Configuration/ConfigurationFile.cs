@@ -44,8 +44,18 @@ internal static class ConfigurationFile
     }
 
     /// <summary>Gets the key paths that a setting accepts. A list can also be a scalar, and an endpoint can also be a mapping.</summary>
-    private static IEnumerable<string> GetKeyPaths(Setting setting) => setting.Path is not { } path ? []
-        : !setting.IsRepeatable ? [path]
-        : setting != ClusterSettings.Endpoints ? [path, $"{path}[]"]
-        : [path, $"{path}[]", .. EndpointsSetting.EndpointKeys.Select(key => $"{path}[].{key}")];
+    private static string[] GetKeyPaths(Setting setting)
+    {
+        if (setting.Path is not { } path)
+        {
+            return [];
+        }
+
+        if (setting == ClusterSettings.Endpoints)
+        {
+            return [path, $"{path}[]", .. EndpointsSetting.EndpointKeys.Select(key => $"{path}[].{key}")];
+        }
+
+        return setting.IsRepeatable ? [path, $"{path}[]"] : [path];
+    }
 }

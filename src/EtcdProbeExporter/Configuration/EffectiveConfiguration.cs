@@ -11,11 +11,16 @@ internal static class EffectiveConfiguration
     /// <summary>The text that is printed instead of a secret.</summary>
     public const string SecretPlaceholder = "<secret>";
 
-    public static string Format(ExporterConfiguration configuration) => string.Concat(
-        FormatSections(SettingCatalog.Global.Where(setting => !setting.IsCheckOnly), configuration).Append("clusters:")
-            .Concat(configuration.Clusters.SelectMany(cluster =>
-                FormatSections(SettingCatalog.PerCluster, cluster).Select((line, index) => $"{(index == 0 ? "  - " : "    ")}{line}")))
-            .Select(line => $"{line}\n"));
+    public static string Format(ExporterConfiguration configuration)
+    {
+        var globalLines = FormatSections(SettingCatalog.Global.Where(setting => !setting.IsCheckOnly), configuration);
+        var clusterLines = configuration.Clusters.SelectMany(FormatCluster);
+        return string.Concat(globalLines.Append("clusters:").Concat(clusterLines).Select(line => $"{line}\n"));
+    }
+
+    /// <summary>Formats a cluster as an item of a YAML list.</summary>
+    private static IEnumerable<string> FormatCluster(ClusterConfiguration cluster) =>
+        FormatSections(SettingCatalog.PerCluster, cluster).Select((line, index) => index == 0 ? $"  - {line}" : $"    {line}");
 
     private static IEnumerable<string> FormatSections<TOwner>(IEnumerable<Setting<TOwner>> settings, TOwner owner) =>
         settings.GroupBy(setting => setting.Section).SelectMany(section =>

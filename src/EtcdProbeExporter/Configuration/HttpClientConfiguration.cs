@@ -45,8 +45,10 @@ internal sealed record HttpClientConfiguration
     {
         var values = YamlFile.ReadPrometheusFile(path, Keys, files);
         var pem = new PemSettings(values.GetSection("tls_config"), files);
+        var username = values["basic_auth.username"]?.Text ?? "";
         var password = values["basic_auth.password"]?.Text
             ?? (values["basic_auth.password_file"] is { } file ? files.Read(file)?.Trim() : null); // as prometheus/common does
+        (string Name, string Password)? user = values.Has("basic_auth") ? (username, password ?? "") : null;
         if (pem.IsSet("cert") || pem.IsSet("key"))
         {
             pem.RequireKeyPair();
@@ -55,7 +57,7 @@ internal sealed record HttpClientConfiguration
         var identity = pem.Read();
         return new HttpClientConfiguration
         {
-            User = values.Has("basic_auth") ? (values["basic_auth.username"]?.Text ?? "", password ?? "") : null,
+            User = user,
             Ca = identity.Roots,
             Certificate = identity.CreateCertificateContext(),
             ServerName = values["tls_config.server_name"]?.Text,
@@ -83,12 +85,14 @@ internal sealed record HttpClientConfiguration
         // Environment variables are ignored because the ETCDCTL_ variables hold credentials for etcd.
         var commandLine = CommandLineSettings.Read([.. TlsSettings.Group.All, .. AuthSettings.Group.All], flags, _ => null, files.Errors);
         var client = WithCertificates(commandLine.GetSection("tls"), files);
-        var (cert, key, user) = (GetIfSet(TlsSettings.CertFile), GetIfSet(TlsSettings.KeyFile), GetIfSet(AuthSettings.Username));
-        if (cert is null != key is null)
+        var cert = GetIfSet(TlsSettings.CertFile);
+        var key = GetIfSet(TlsSettings.KeyFile);
+        if ((cert is null) != (key is null))
         {
             files.Errors.Add((cert ?? key)!.Origin, "--cert and --key must be set together");
         }
 
+        var user = GetIfSet(AuthSettings.Username);
         var password = commandLine[AuthSettings.Password];
         if (user is not null && password is null)
         {

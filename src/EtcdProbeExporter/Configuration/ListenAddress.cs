@@ -18,9 +18,15 @@ internal sealed record ListenAddress(IPAddress? Address, int Port)
     public static (ListenAddress? Address, string? Error) Parse(string text)
     {
         var colon = text.LastIndexOf(':');
-        if (colon < 0 || ValueParsers.ParseWholeNumber(text[(colon + 1)..]) is not (<= 65535 and int port))
+        var number = colon < 0 ? null : ValueParsers.ParseWholeNumber(text[(colon + 1)..]);
+        if (number is not { } port || port > IPEndPoint.MaxPort)
         {
             return (null, "expected an address such as :10379, 127.0.0.1:10379 or [::1]:10379");
+        }
+
+        if (colon == 0)
+        {
+            return (new ListenAddress(null, port), null);
         }
 
         var address = text[..colon] switch
@@ -29,8 +35,8 @@ internal sealed record ListenAddress(IPAddress? Address, int Port)
             ['[', .. var inner, ']'] => HostName.NormalizeIpv6(inner) ?? HostName.NormalizeIpv4(inner),
             var host => HostName.NormalizeIpv4(host),
         };
-        return colon == 0 ? (new ListenAddress(null, port), null)
-            : address is not null ? (new ListenAddress(IPAddress.Parse(address), port), null)
+        return address is not null
+            ? (new ListenAddress(IPAddress.Parse(address), port), null)
             : (null, "the host must be an IP address or empty, as in :10379, 127.0.0.1:10379 or [::1]:10379");
     }
 }

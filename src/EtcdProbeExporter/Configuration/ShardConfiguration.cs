@@ -39,7 +39,8 @@ internal sealed record ShardConfiguration
     /// </summary>
     private static int JumpHash(ulong key, int buckets)
     {
-        var (bucket, next) = (0L, 0L);
+        var bucket = 0L;
+        var next = 0L;
         while (next < buckets)
         {
             bucket = next;

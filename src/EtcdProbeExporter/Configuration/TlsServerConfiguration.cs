@@ -70,7 +70,8 @@ internal sealed record TlsServerConfiguration
     /// </summary>
     public static TlsServerConfiguration? Read(RawSettings values, SettingFileReader files)
     {
-        var (pem, errors) = (new PemSettings(values, files), files.Errors);
+        var pem = new PemSettings(values, files);
+        var errors = files.Errors;
         if (!pem.IsSet("cert") && !pem.IsSet("key") && !pem.IsSet("client_ca") && !values.Has("client_auth_type"))
         {
             if (Keys.FirstOrDefault(values.Has) is { } other)
@@ -112,7 +113,7 @@ internal sealed record TlsServerConfiguration
         }
 
         // The value is only validated. Go has ignored this setting since 1.17, and so does the exporter.
-        ValueParsers.GoYamlSwitch.ParseOrDefault(values["prefer_server_cipher_suites"], true, errors);
+        ValueParsers.GoYamlSwitch.ParseOrDefault(values["prefer_server_cipher_suites"], defaultValue: true, errors);
         var suites = ReadList("cipher_suites", CipherSuiteParser);
         return identity.CreateCertificateContext() is not { } pair ? null : new TlsServerConfiguration
         {

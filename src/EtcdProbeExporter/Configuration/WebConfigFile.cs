@@ -69,9 +69,14 @@ internal sealed partial record WebConfigFile
         foreach (var (name, value) in headers.Scalars)
         {
             var allowed = KnownHeaders[name];
-            errors.Add(value, allowed.Length > 0 && !allowed.Contains(value.Text) ? $"expected {string.Join(" or ", allowed)}"
-                : value.Text.Any(c => c is < ' ' or > '~') ? "a header value must be a single line of printable ASCII"
-                : null);
+            if (allowed.Length > 0 && !allowed.Contains(value.Text))
+            {
+                errors.Add(value, $"expected {string.Join(" or ", allowed)}");
+            }
+            else if (value.Text.Any(c => c is < ' ' or > '~'))
+            {
+                errors.Add(value, "a header value must be a single line of printable ASCII");
+            }
         }
 
         return headers.Scalars.ToDictionary(header => header.Key, header => header.Value.Text);

@@ -9,7 +9,12 @@ namespace EtcdProbeExporter.Configuration.Parsing;
 internal sealed record ConfigurationError(string Key, string? Value, string Message)
 {
     public ConfigurationError(SettingOrigin origin, string? value, string message)
-        : this(origin.Key, value, message) => (_, File, Line, Column) = origin;
+        : this(origin.Key, value, message)
+    {
+        File = origin.File;
+        Line = origin.Line;
+        Column = origin.Column;
+    }
 
     public string? File { get; }
 
@@ -21,6 +26,8 @@ internal sealed record ConfigurationError(string Key, string? Value, string Mess
     public override string ToString()
     {
         var position = string.Concat(new[] { Line, Column }.OfType<long>().Select(number => $"{number}:"));
-        return $"{(File is null ? "" : $"{File}:{position} ")}{Key}{(Value is null ? "" : $" {QuotedText.Quote(Value)}")}: {Message}";
+        var location = File is null ? "" : $"{File}:{position} ";
+        var quotedValue = Value is null ? "" : $" {QuotedText.Quote(Value)}";
+        return $"{location}{Key}{quotedValue}: {Message}";
     }
 }

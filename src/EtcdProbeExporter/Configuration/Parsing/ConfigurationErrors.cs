@@ -21,8 +21,13 @@ internal sealed class ConfigurationErrors
     /// <summary>Records an error for a value unless the message is null. Returns whether an error was recorded.</summary>
     public bool Add(RawSetting raw, [NotNullWhen(true)] string? message)
     {
-        Add(message is null ? [] : [raw.CreateError(message)]);
-        return message is not null;
+        if (message is null)
+        {
+            return false;
+        }
+
+        _errors.Add(raw.CreateError(message));
+        return true;
     }
 
     public void AddWarning(ConfigurationError warning) => _warnings.Add(warning);

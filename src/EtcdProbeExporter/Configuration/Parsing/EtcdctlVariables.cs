@@ -93,10 +93,20 @@ internal static class EtcdctlVariables
     {
         TokenFlag => commandLine[AuthSettings.Username] is null,
         InsecureTransportFlag => ValueParsers.Switch.Parse(value) is (false, null) && !TlsSettings.HasAnyOption(commandLine)
-            && (commandLine.GetValues(ClusterSettings.Endpoints).ToList() is { Count: > 0 } endpoints
-                ? endpoints.SelectMany(EndpointsSetting.Split)
-                    .Any(endpoint => !endpoint.Address.Text.Contains("://", StringComparison.Ordinal))
-                : commandLine[ConfigurationFile.Location] is null),
+            && UsesDefaultScheme(commandLine),
         _ => false,
     };
+
+    /// <summary>Returns whether an endpoint on the command line has no scheme, or the default endpoint is used.</summary>
+    private static bool UsesDefaultScheme(RawSettings commandLine)
+    {
+        var endpoints = commandLine.GetValues(ClusterSettings.Endpoints).ToList();
+        if (endpoints.Count == 0)
+        {
+            return commandLine[ConfigurationFile.Location] is null;
+        }
+
+        return endpoints.SelectMany(EndpointsSetting.Split)
+            .Any(endpoint => !endpoint.Address.Text.Contains("://", StringComparison.Ordinal));
+    }
 }

@@ -15,12 +15,20 @@ internal static class FlagValueCleaner
     public static string Clean(string text) => Unquote(text.Trim()) ?? text.Trim();
 
     /// <summary>Returns a warning if a password has quotes or whitespace that are likely unintended, or null otherwise.</summary>
-    public static string? GetPasswordWarning(string password) =>
-        password.Length > 1 && QuotePairs.Any(pair => password[0] == pair[0] && password[^1] == pair[1])
-            ? "begins and ends with a quote; the quotes are treated as part of the password"
-        : password.Length > 0 && (char.IsWhiteSpace(password[0]) || char.IsWhiteSpace(password[^1]))
-            ? "begins or ends with whitespace, which is treated as part of the password"
-        : null;
+    public static string? GetPasswordWarning(string password)
+    {
+        if (password.Length > 1 && QuotePairs.Any(pair => password[0] == pair[0] && password[^1] == pair[1]))
+        {
+            return "begins and ends with a quote; the quotes are treated as part of the password";
+        }
+
+        if (password.Length > 0 && (char.IsWhiteSpace(password[0]) || char.IsWhiteSpace(password[^1])))
+        {
+            return "begins or ends with whitespace, which is treated as part of the password";
+        }
+
+        return null;
+    }
 
     /// <summary>Returns the text inside one pair of enclosing quotes, or null if there is no such pair, as in <c>"a" "b"</c>.</summary>
     public static string? Unquote(string text) =>

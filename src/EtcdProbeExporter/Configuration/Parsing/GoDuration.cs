@@ -22,10 +22,14 @@ internal static partial class GoDuration
 
     public static (TimeSpan Value, string? Error) Parse(string text)
     {
-        var total = DurationRegex().Match(text) is { Success: true } match
-            ? match.Groups["number"].Captures.Zip(match.Groups["unit"].Captures)
-                .Sum(part => double.Parse(part.First.Value, CultureInfo.InvariantCulture) * MillisecondsPerUnit[part.Second.Value])
-            : double.MaxValue;
+        var match = DurationRegex().Match(text);
+        if (!match.Success)
+        {
+            return PrometheusDuration.Parse(text);
+        }
+
+        var total = match.Groups["number"].Captures.Zip(match.Groups["unit"].Captures)
+            .Sum(part => double.Parse(part.First.Value, CultureInfo.InvariantCulture) * MillisecondsPerUnit[part.Second.Value]);
         return total > TimeSpan.MaxValue.TotalMilliseconds / 2 ? PrometheusDuration.Parse(text) : (TimeSpan.FromMilliseconds(total), null);
     }
 

@@ -21,15 +21,25 @@ internal static partial class PrometheusDuration
 
     public static (TimeSpan Value, string? Error) Parse(string text)
     {
+        if (text == "0")
+        {
+            return (TimeSpan.Zero, null);
+        }
+
+        if (text.Length > 0 && text.All(char.IsAsciiDigit))
+        {
+            return (TimeSpan.Zero, $"the duration has no unit; use {text}s or {text}ms, for example");
+        }
+
         var match = DurationRegex().Match(text);
+        if (text.Length == 0 || !match.Success)
+        {
+            return (TimeSpan.Zero, "expected a duration such as 500ms, 5s or 1m30s");
+        }
+
         var total = Units.Where(unit => match.Groups[unit.Unit].Success)
             .Sum(unit => double.Parse(match.Groups[unit.Unit].Value, CultureInfo.InvariantCulture) * unit.Milliseconds);
-        var error = text == "0" ? null
-            : text.Length > 0 && text.All(char.IsAsciiDigit) ? $"the duration has no unit; use {text}s or {text}ms, for example"
-            : text.Length == 0 || !match.Success ? "expected a duration such as 500ms, 5s or 1m30s"
-            : total > MaxMilliseconds ? "the duration is too long"
-            : null;
-        return (error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero, error);
+        return total > MaxMilliseconds ? (TimeSpan.Zero, "the duration is too long") : (TimeSpan.FromMilliseconds(total), null);
     }
 
     /// <summary>Formats a duration, truncated to whole milliseconds.</summary>

@@ -17,9 +17,24 @@ internal sealed record RawSetting(string Text, SettingOrigin Origin)
     /// The value as a path. As in Prometheus, a path in a file is resolved against that file's directory, so that it does not depend on the
     /// working directory.
     /// </summary>
-    public string Path => string.IsNullOrWhiteSpace(Text) || Text.Contains('\0') ? Text
-        : Origin.File is null ? PhysicalPath.ResolveParentSegments(Text)
-        : GetFullPath(System.IO.Path.Combine(System.IO.Path.GetDirectoryName(Origin.File) ?? "/", Text));
+    public string Path
+    {
+        get
+        {
+            if (string.IsNullOrWhiteSpace(Text) || Text.Contains('\0'))
+            {
+                return Text;
+            }
+
+            if (Origin.File is null)
+            {
+                return PhysicalPath.ResolveParentSegments(Text);
+            }
+
+            var directory = System.IO.Path.GetDirectoryName(Origin.File) ?? "/";
+            return GetFullPath(System.IO.Path.Combine(directory, Text));
+        }
+    }
 
     /// <summary>
     /// Whether this is an empty flag, which clears the value from an environment variable or the file. An empty value in the file is
@@ -38,7 +53,8 @@ internal sealed record RawSetting(string Text, SettingOrigin Origin)
     /// </summary>
     private static string GetFullPath(string path)
     {
-        var (textual, physical) = (System.IO.Path.GetFullPath(path), System.IO.Path.GetFullPath(PhysicalPath.ResolveParentSegments(path)));
+        var textual = System.IO.Path.GetFullPath(path);
+        var physical = System.IO.Path.GetFullPath(PhysicalPath.ResolveParentSegments(path));
         return textual != physical && CountExisting(textual) > CountExisting(physical) ? textual : physical;
 
         static int CountExisting(string file) => new[] { file, System.IO.Path.GetDirectoryName(file) }.Count(System.IO.Path.Exists);

@@ -54,8 +54,13 @@ internal sealed class RawSettings(params IEnumerable<KeyValuePair<string, RawSet
             return raw.Origin;
         }
 
+        if (key.Length == 0)
+        {
+            return new SettingOrigin("");
+        }
+
         var dot = key.LastIndexOf('.');
-        var parent = key.Length == 0 ? new SettingOrigin("") : GetOrigin(dot < 0 ? "" : key[..dot]);
+        var parent = GetOrigin(dot < 0 ? "" : key[..dot]);
         return parent with { Key = parent.Key.Length == 0 ? key : $"{parent.Key}.{key[(dot + 1)..]}" };
     }
 

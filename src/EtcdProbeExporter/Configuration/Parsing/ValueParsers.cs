@@ -47,9 +47,12 @@ internal static class ValueParsers
         raw.IsEmptyFlag ? (null, null) : (raw.Path, Name.GetParseError(raw)));
 
     /// <summary>Parses a domain. A trailing dot is kept, because it marks an absolute name to which no search domain applies.</summary>
-    public static readonly ValueParser<string?> Domain = new("domain", raw =>
-        HostName.Normalize(raw.Text) is { } name ? (name, null)
-        : (null, raw.IsEmptyFlag ? null : "expected a DNS name such as etcd.example.com"));
+    public static readonly ValueParser<string?> Domain = new("domain", raw => HostName.Normalize(raw.Text) switch
+    {
+        { } name => (name, null),
+        _ when raw.IsEmptyFlag => (null, null),
+        _ => (null, "expected a DNS name such as etcd.example.com"),
+    });
 
     public static readonly ValueParser<string?> MetricsUrl =
         new("url", raw => (raw.Text, MetricsUrlTemplate.Validate(raw.Text))) { SecretMarker = '@' };
@@ -72,7 +75,10 @@ internal static class ValueParsers
     };
 
     public static ValueParser<string?> Text(string name) => new(name, raw =>
-        (raw.IsEmptyFlag ? null : raw.Text, raw.IsInFile ? Name.GetParseError(raw) : null));
+    {
+        var error = raw.IsInFile ? Name.GetParseError(raw) : null;
+        return (raw.IsEmptyFlag ? null : raw.Text, error);
+    });
 
     public static ValueParser<TimeSpan> OffOrBetween(TimeSpan min, TimeSpan max) => Duration with
     {

@@ -106,8 +106,9 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
         var prefix = schemaPath.Length == 0 ? "" : $"{schemaPath}.";
         string[] keys = [.. knownKeys.Where(path => path.StartsWith(prefix, StringComparison.Ordinal))
             .Select(path => path[prefix.Length..].Split('.', '[')[0]).Distinct()];
-        var (isScalar, isList) =
-            (knownKeys.Contains(schemaPath), knownKeys.Any(path => path.StartsWith($"{schemaPath}[]", StringComparison.Ordinal)));
+        var isScalar = knownKeys.Contains(schemaPath);
+        var isList = knownKeys.Any(path => path.StartsWith($"{schemaPath}[]", StringComparison.Ordinal));
+        var isListItem = schemaPath.EndsWith(']');
         var isEmptyList = node is SequenceStart && _events[eventIndex + 1] is SequenceEnd;
         if (TreatsEmptyAsUnset && (isScalar || isList) && (isEmptyList || IsNull(node) || node is Scalar { Value: "" }))
         {
@@ -115,7 +116,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
         }
 
         var isSection = keys.Length > 0 && node is MappingStart;
-        if (isSection || ((isScalar || isList) && !schemaPath.EndsWith(']')))
+        if (isSection || ((isScalar || isList) && !isListItem))
         {
             _values.Add(origin.Key, new RawSetting("", origin) { HasText = false });
         }
@@ -135,14 +136,27 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
         {
             _values.Add(origin.Key, ReadScalar(text, origin));
         }
-        else if (isScalar || isList || schemaPath.EndsWith(']') || !IsNull(node)) // An empty section is allowed.
+        else if (isScalar || isList || isListItem || !IsNull(node)) // An empty section is allowed.
         {
-            var found = schemaPath.EndsWith(']') && node is Scalar ? "a single value" : DescribeNode(node);
-            errors.Add(origin.Key.Length == 0 ? origin with { Key = "(file)" } : origin,
-                isList ? isEmptyList ? "the list is empty" : $"expected a list, found {found}"
-                : isScalar ? node is Scalar ? "the value is missing" : $"expected a single value, found {found}"
-                : keys is ["*"] ? $"expected a mapping, found {found}"
-                : $"expected a mapping with the keys {string.Join(", ", keys)}, found {found}");
+            errors.Add(origin.Key.Length == 0 ? origin with { Key = "(file)" } : origin, DescribeWrongShape());
+        }
+
+        string DescribeWrongShape()
+        {
+            var found = isListItem && node is Scalar ? "a single value" : DescribeNode(node);
+            if (isList)
+            {
+                return isEmptyList ? "the list is empty" : $"expected a list, found {found}";
+            }
+
+            if (isScalar)
+            {
+                return node is Scalar ? "the value is missing" : $"expected a single value, found {found}";
+            }
+
+            return keys is ["*"]
+                ? $"expected a mapping, found {found}"
+                : $"expected a mapping with the keys {string.Join(", ", keys)}, found {found}";
         }
     }
 
@@ -151,7 +165,8 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
         var seenKeys = new HashSet<string>();
         foreach (var pair in GetChildren(mapping).Chunk(2))
         {
-            var (key, name) = (_events[pair[0]], (_events[pair[0]] as Scalar)?.Value);
+            var key = _events[pair[0]];
+            var name = (key as Scalar)?.Value;
             var keyOrigin = origin with
             {
                 Key = origin.Key.Length == 0 ? name ?? "?" : $"{origin.Key}.{name ?? "?"}",
@@ -167,13 +182,21 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
             }
             else
             {
-                var nearest = name is null ? null : NameSuggester.Suggest(name, keys);
-                var hint = keys is ["*"] ? "keys must be strings"
-                    : nearest is null ? $"expected one of {string.Join(", ", keys)}"
-                    : $"did you mean \"{nearest}\"?";
-                errors.Add(keyOrigin, $"unknown key; {GetKeyHint(keyOrigin.Key) ?? hint}");
+                errors.Add(keyOrigin, $"unknown key; {GetKeyHint(keyOrigin.Key) ?? SuggestKeys(name, keys)}");
             }
         }
+    }
+
+    /// <param name="name">The unknown key, or null if it is not a scalar.</param>
+    private static string SuggestKeys(string? name, string[] keys)
+    {
+        if (keys is ["*"])
+        {
+            return "keys must be strings";
+        }
+
+        var nearest = name is null ? null : NameSuggester.Suggest(name, keys);
+        return nearest is null ? $"expected one of {string.Join(", ", keys)}" : $"did you mean \"{nearest}\"?";
     }
 
     /// <summary>Gets the event indexes of a list's items, or of a mapping's keys and values in alternation.</summary>
@@ -205,6 +228,11 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> knownKey
 
     private static bool IsNull(ParsingEvent node) => node is Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" };
 
-    private static string DescribeNode(ParsingEvent node) =>
-        node is MappingStart ? "a mapping" : node is SequenceStart ? "a list" : IsNull(node) ? "no value" : "a single value";
+    private static string DescribeNode(ParsingEvent node) => node switch
+    {
+        MappingStart => "a mapping",
+        SequenceStart => "a list",
+        _ when IsNull(node) => "no value",
+        _ => "a single value",
+    };
 }

@@ -74,7 +74,8 @@ internal static class AuthSettings
     /// <summary>Validates the authentication settings in combination. Without a user name, authentication is disabled.</summary>
     public static ClusterConfiguration Validate(ClusterConfiguration cluster, RawSettings values, ConfigurationErrors errors)
     {
-        var (password, file) = (values[Password], values[PasswordFile]);
+        var password = values[Password];
+        var file = values[PasswordFile];
         if (password is { IsInFile: true } && file is not null)
         {
             errors.Add(file, $"set {Password.Key} or {PasswordFile.Key}, not both");

@@ -83,12 +83,15 @@ internal static class ClusterSettings
 
         cluster = RulesSettings.ReadValues(cluster, values, files);
         TlsSettings.Validate(cluster, values, files);
-        return AuthSettings.Validate(ProbeSettings.Validate(cluster, values, files.Errors), values, files.Errors);
+        cluster = ProbeSettings.Validate(cluster, values, files.Errors);
+        return AuthSettings.Validate(cluster, values, files.Errors);
     }
 
-    private static string? ValidatePattern(string text) =>
-        string.IsNullOrWhiteSpace(text) ? "the value is empty"
-        : text.EndsWith('/') ? "expected a file pattern such as /backup/etcd-*.db, found a directory"
-        : text.Contains("**", StringComparison.Ordinal) ? "** is not supported; use one * for each directory level"
-        : null;
+    private static string? ValidatePattern(string text) => text switch
+    {
+        _ when string.IsNullOrWhiteSpace(text) => "the value is empty",
+        _ when text.EndsWith('/') => "expected a file pattern such as /backup/etcd-*.db, found a directory",
+        _ when text.Contains("**", StringComparison.Ordinal) => "** is not supported; use one * for each directory level",
+        _ => null,
+    };
 }

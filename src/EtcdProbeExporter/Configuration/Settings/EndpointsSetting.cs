@@ -106,23 +106,46 @@ internal sealed partial class EndpointsSetting(string names, string help)
         return owner with { Endpoints = addresses };
     }
 
-    public override IEnumerable<string> FormatValues(ClusterConfiguration owner) => owner.Endpoints.Select(endpoint =>
-        endpoint is { MetricsUrl: null, Name: null } ? QuotedText.QuoteIfNeeded(endpoint.ToString())
-            : "{ "
-                + (endpoint.Name is { } name ? $"name: {QuotedText.Quote(name)}, " : "")
-                + $"url: {QuotedText.Quote(endpoint.ToString())}"
-                + (endpoint.MetricsUrl is { } url ? $", metrics_url: {QuotedText.Quote(url.ToString())}" : "")
-                + " }");
+    public override IEnumerable<string> FormatValues(ClusterConfiguration owner) => owner.Endpoints.Select(FormatEndpoint);
 
-    private IEnumerable<RawEndpoint> Read(RawSettings values) => values.GetItemKeys(Name).SelectMany(key =>
-        values[key] is { } text ? Split(text)
-        : values[$"{key}.url"] is { } url ? [new RawEndpoint(url, values[$"{key}.name"], values[$"{key}.metrics_url"])]
-        : []);
+    private static string FormatEndpoint(EndpointAddress endpoint)
+    {
+        if (endpoint is { MetricsUrl: null, Name: null })
+        {
+            return QuotedText.QuoteIfNeeded(endpoint.ToString());
+        }
 
-    private static string? FindDuplicateError(EndpointAddress address, List<EndpointAddress> existing) =>
-        existing.Exists(known => known.Authority == address.Authority) ? $"the endpoint {address.Authority} is listed twice"
-        : existing.Exists(known => known.Label == address.Label) ? $"the name {address.Label} is listed twice; use a unique name or omit it (it is only a label and does not have to match the member name)"
-        : null;
+        var nameEntry = endpoint.Name is { } name ? $"name: {QuotedText.Quote(name)}, " : "";
+        var metricsUrlEntry = endpoint.MetricsUrl is { } url ? $", metrics_url: {QuotedText.Quote(url.ToString())}" : "";
+        return $"{{ {nameEntry}url: {QuotedText.Quote(endpoint.ToString())}{metricsUrlEntry} }}";
+    }
+
+    private IEnumerable<RawEndpoint> Read(RawSettings values) => values.GetItemKeys(Name).SelectMany(key => ReadItem(values, key));
+
+    private static IEnumerable<RawEndpoint> ReadItem(RawSettings values, string key)
+    {
+        if (values[key] is { } text)
+        {
+            return Split(text);
+        }
+
+        return values[$"{key}.url"] is { } url ? [new RawEndpoint(url, values[$"{key}.name"], values[$"{key}.metrics_url"])] : [];
+    }
+
+    private static string? FindDuplicateError(EndpointAddress address, List<EndpointAddress> existing)
+    {
+        if (existing.Exists(known => known.Authority == address.Authority))
+        {
+            return $"the endpoint {address.Authority} is listed twice";
+        }
+
+        if (existing.Exists(known => known.Label == address.Label))
+        {
+            return $"the name {address.Label} is listed twice; use a unique name or omit it (it is only a label and does not have to match the member name)";
+        }
+
+        return null;
+    }
 
     /// <summary>Returns whether the first bracket is closed by the last one. This is false for <c>[::1],[::2]</c>.</summary>
     private static bool IsBracketed(string text)

@@ -46,9 +46,21 @@ internal sealed class PemSettings(RawSettings values, SettingFileReader files)
             return default;
         }
 
-        return files.SkipsPem ? default
-            : values[name] is { } text ? (text with { DisplayText = null }, new PemFile(name, text.Text)) // It may be a secret.
-            : values[$"{name}_file"] is { } path && files.Read(path) is { } content ? (path, new PemFile(path.Path, content))
-            : default;
+        if (files.SkipsPem)
+        {
+            return default;
+        }
+
+        if (values[name] is { } text)
+        {
+            return (text with { DisplayText = null }, new PemFile(name, text.Text)); // It may be a secret.
+        }
+
+        if (values[$"{name}_file"] is { } path && files.Read(path) is { } content)
+        {
+            return (path, new PemFile(path.Path, content));
+        }
+
+        return default;
     }
 }

@@ -93,7 +93,8 @@ internal static class ProbeSettings
             return cluster;
         }
 
-        var (interval, limit) = (PrometheusDuration.Format(probe.Interval), PrometheusDuration.Format(maxTimeout));
+        var interval = PrometheusDuration.Format(probe.Interval);
+        var limit = PrometheusDuration.Format(maxTimeout);
         if (values[Timeout] is { } fromEnvironment && fromEnvironment.Origin.Key == Timeout.Variables[0])
         {
             // The variable may be set for a long-running etcdctl defrag, so the timeout is capped instead of rejected.

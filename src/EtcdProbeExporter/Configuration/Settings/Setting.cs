@@ -81,10 +81,21 @@ internal abstract class Setting<TOwner>(string names, ValueParser parser, string
     public abstract IEnumerable<string> FormatValues(TOwner owner);
 
     /// <summary>Formats the key and values as YAML lines. A setting that exists only as a flag is formatted as a comment.</summary>
-    public IEnumerable<string> FormatYaml(TOwner owner) =>
-        Path is null ? FormatValues(owner).Select(value => $"# {Flag}={value}")
-        : IsRepeatable && FormatValues(owner).Any() ? FormatValues(owner).Select(value => $"  - {value}").Prepend($"{Key}:")
-        : FormatValues(owner).Select(value => $"{Key}: {value}");
+    public IEnumerable<string> FormatYaml(TOwner owner)
+    {
+        var values = FormatValues(owner).ToList();
+        if (Path is null)
+        {
+            return values.Select(value => $"# {Flag}={value}");
+        }
+
+        if (IsRepeatable && values.Count > 0)
+        {
+            return values.Select(value => $"  - {value}").Prepend($"{Key}:");
+        }
+
+        return values.Select(value => $"{Key}: {value}");
+    }
 }
 
 /// <summary>
@@ -109,8 +120,15 @@ internal sealed class Setting<TOwner, T>(
         return parsed.Count == 0 ? owner : set(owner, parsed);
     }
 
-    public override IEnumerable<string> FormatValues(TOwner owner) => get(owner).Select(value =>
-        Parser.IsSecret ? QuotedText.Quote(EffectiveConfiguration.SecretPlaceholder)
-        : Path is not null && value is string text ? QuotedText.QuoteIfNeeded(text)
-        : Parser.Format(value));
+    public override IEnumerable<string> FormatValues(TOwner owner) => get(owner).Select(FormatValue);
+
+    private string FormatValue(T value)
+    {
+        if (Parser.IsSecret)
+        {
+            return QuotedText.Quote(EffectiveConfiguration.SecretPlaceholder);
+        }
+
+        return Path is not null && value is string text ? QuotedText.QuoteIfNeeded(text) : Parser.Format(value);
+    }
 }

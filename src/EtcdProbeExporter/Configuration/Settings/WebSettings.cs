@@ -65,19 +65,30 @@ internal static class WebSettings
     {
         var route = raw.Text.TrimEnd('/').ToLowerInvariant();
         var isReserved = route is "/etcd/metrics" || ReservedPrefixes.Any(prefix => route.StartsWith(prefix, StringComparison.Ordinal));
-        return !raw.Text.StartsWith('/') ? ("", "the path must start with \"/\"")
-            : route.Length == 0 ? ("", "the path is reserved for the status page")
-            : isReserved ? ("", "the path is reserved for another route of the exporter")
-            : ParseRoutePath(raw.Text);
+        if (!raw.Text.StartsWith('/'))
+        {
+            return ("", "the path must start with \"/\"");
+        }
+
+        if (route.Length == 0)
+        {
+            return ("", "the path is reserved for the status page");
+        }
+
+        return isReserved ? ("", "the path is reserved for another route of the exporter") : ParseRoutePath(raw.Text);
     }
 
     /// <summary>Parses a route prefix. As in Prometheus, leading and trailing slashes are optional.</summary>
     private static (string Path, string? Error) ParseRoutePrefix(RawSetting raw) => ParseRoutePath($"/{raw.Text.Trim('/')}");
 
     // The characters are restricted because a route template would treat braces and asterisks as parameters.
-    private static (string Path, string? Error) ParseRoutePath(string path) => (path,
-        !path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_' or '.')
-            ? "the path may contain only letters, digits and \"/-_.\""
-        : path.Contains("//", StringComparison.Ordinal) ? "the path must not contain consecutive slashes"
-        : null);
+    private static (string Path, string? Error) ParseRoutePath(string path)
+    {
+        if (!path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_' or '.'))
+        {
+            return (path, "the path may contain only letters, digits and \"/-_.\"");
+        }
+
+        return (path, path.Contains("//", StringComparison.Ordinal) ? "the path must not contain consecutive slashes" : null);
+    }
 }

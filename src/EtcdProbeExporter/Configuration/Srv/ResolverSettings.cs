@@ -57,19 +57,25 @@ internal sealed record ResolverSettings
             }
         }
 
-        return settings with
+        if (servers.Count > 0)
         {
-            Servers = servers.Count > 0 ? servers : settings.Servers,
-            SearchDomains = settings.SearchDomains.Count > 0 ? settings.SearchDomains : [.. hostName.Split('.', 2).Skip(1)],
-        };
+            settings = settings with { Servers = servers };
+        }
+
+        return settings.SearchDomains.Count > 0 ? settings : settings with { SearchDomains = [.. hostName.Split('.', 2).Skip(1)] };
     }
 
     /// <summary>Returns the names to query, in order, until one exists. A name with a trailing dot is absolute.</summary>
     public IEnumerable<string> GetCandidateNames(string name)
     {
+        if (name.EndsWith('.'))
+        {
+            return [name];
+        }
+
         var qualified = SearchDomains.Select(domain => $"{name}.{domain.Trim('.')}")
             .Where(candidate => candidate.Length < MaxNameLength && candidate[^1] != '.');
-        return name.EndsWith('.') ? [name] : name.Count(c => c == '.') >= NDots ? qualified.Prepend(name) : qualified.Append(name);
+        return name.Count(c => c == '.') >= NDots ? qualified.Prepend(name) : qualified.Append(name);
     }
 
     private static ResolverSettings ApplyOption(ResolverSettings settings, string option) => option.Split(':') switch

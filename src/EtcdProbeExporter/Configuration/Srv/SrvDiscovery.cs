@@ -81,12 +81,23 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
             return $"SRV lookup failed: {failed.Error}";
         }
 
+        if (isEmpty)
+        {
+            return $"no endpoints found in SRV records {secure.Record} and {plain.Record}";
+        }
+
         List<string> urls = [.. secure.Urls, .. cluster.DiscoverySrvInsecure ? plain.Urls : []];
-        return isEmpty ? $"no endpoints found in SRV records {secure.Record} and {plain.Record}"
-            : urls.Count == 0 && endpoints.Count == 0
-                ? $"{plain.Record} lists only endpoints without TLS, which are ignored because discovery_srv_insecure (--insecure-discovery) is false"
-            : urls.Count > MaxEndpoints ? $"{secure.Record} and {plain.Record} list {urls.Count} endpoints; the maximum is {MaxEndpoints}"
-            : MergeEndpoints(cluster.Endpoints, urls, out endpoints);
+        if (urls.Count == 0 && endpoints.Count == 0)
+        {
+            return $"{plain.Record} lists only endpoints without TLS, which are ignored because discovery_srv_insecure (--insecure-discovery) is false";
+        }
+
+        if (urls.Count > MaxEndpoints)
+        {
+            return $"{secure.Record} and {plain.Record} list {urls.Count} endpoints; the maximum is {MaxEndpoints}";
+        }
+
+        return MergeEndpoints(cluster.Endpoints, urls, out endpoints);
     }
 
     /// <summary>
@@ -94,8 +105,13 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
     /// </summary>
     private Task<LookupResult[]> ResolveClusterAsync(ClusterConfiguration cluster, CancellationToken cancellationToken)
     {
+        if (cluster.DiscoverySrv is not { } domain)
+        {
+            return Task.FromResult<LookupResult[]>([]);
+        }
+
         var suffix = cluster.DiscoverySrvName is { } name ? $"-{name.TrimEnd('.')}" : "";
-        return cluster.DiscoverySrv is not { } domain ? Task.FromResult<LookupResult[]>([]) : Task.WhenAll(
+        return Task.WhenAll(
             ResolveRecordAsync("https", $"_etcd-client-ssl{suffix}._tcp.{domain}", cancellationToken),
             ResolveRecordAsync("http", $"_etcd-client{suffix}._tcp.{domain}", cancellationToken));
     }
