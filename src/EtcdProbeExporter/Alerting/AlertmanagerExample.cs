@@ -10,10 +10,14 @@ internal static partial class AlertmanagerExample
     /// Applies the configured severities and cluster labels. Custom labels are added to every matcher list, so that the routes and
     /// inhibition rules do not affect alerts from other sources.
     /// </summary>
-    public static string Rewrite(string config, RuleValues values) => LabelListRegex().Replace(
-        SeverityRegex().Replace(config, severity => values.GetText("severity." + severity.Value)),
-        list => $"[{values.FormatLabels(list.Groups[1].Value, clusterLabelsName: "etcd_cluster")}]")
-        .Replace("matchers: [", "matchers: [" + string.Concat(values.Labels.Select(FormatMatcher)), StringComparison.Ordinal);
+    public static string Rewrite(string config, RuleValues values)
+    {
+        var withSeverities = SeverityRegex().Replace(config, severity => values.GetText("severity." + severity.Value));
+        var withClusterLabels = LabelListRegex().Replace(
+            withSeverities, list => $"[{values.FormatLabels(list.Groups[1].Value, clusterLabelsName: "etcd_cluster")}]");
+        var customMatchers = string.Concat(values.Labels.Select(FormatMatcher));
+        return withClusterLabels.Replace("matchers: [", "matchers: [" + customMatchers, StringComparison.Ordinal);
+    }
 
     private static string FormatMatcher((string Name, string Value) label) =>
         $"'{label.Name} = {QuotedText.Quote(label.Value).Replace("'", "''", StringComparison.Ordinal)}', ";

@@ -52,16 +52,16 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for", "first_steps");
         var labels = ReadMapping(rule["labels"], ["severity"]);
         var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
-        var (name, role, forDuration) = (rule["alert"].ToString(), Find(rule, "role") ?? "", Find(rule, "for"));
-        var (description, dashboardPath) = (annotations["description"].ToString(), annotations["dashboard_url"].ToString());
+        var name = rule["alert"].ToString();
+        var role = Find(rule, "role") ?? "";
+        var forDuration = Find(rule, "for");
+        var description = annotations["description"].ToString();
+        var dashboardPath = annotations["dashboard_url"].ToString();
         var steps = firstSteps.GetValueOrDefault(name) ?? throw CreateError(rule, "missing key first_steps");
-        var parser =
-            new RuleTextParser(name, forDuration is null ? null : Alert.GetSettingKey(name, role, "for"), steps.GetTextForDescription());
+        var forKey = forDuration is null ? null : Alert.GetSettingKey(name, role, "for");
+        var parser = new RuleTextParser(name, forKey, steps.GetTextForDescription());
         var descriptionText = parser.ParseAnnotation(description);
-        var namesCluster = descriptionText.Render(_ => "").Contains("$labels.etcd_cluster", StringComparison.Ordinal);
-        (string Name, string Text)[] diagnosisAnnotations = DiagnosedStepRegex().Match(description) is { Success: true } step
-            ? [("diagnosis", "${diagnosis}"), ("first_step", step.Value + "}{{ end }}")]
-            : namesCluster ? [("diagnosis", "${diagnosis}")] : [];
+        var diagnosisAnnotations = GetDiagnosisAnnotations(description, descriptionText);
         return new Alert
         {
             Name = name,
@@ -82,20 +82,42 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         };
     }
 
+    private static (string Name, string Text)[] GetDiagnosisAnnotations(string description, RuleText parsedDescription)
+    {
+        if (DiagnosedStepRegex().Match(description) is { Success: true } step)
+        {
+            return [("diagnosis", "${diagnosis}"), ("first_step", step.Value + "}{{ end }}")];
+        }
+
+        var namesCluster = parsedDescription.Render(_ => "").Contains("$labels.etcd_cluster", StringComparison.Ordinal);
+        return namesCluster ? [("diagnosis", "${diagnosis}")] : [];
+    }
+
     /// <summary>Rejects unknown keys, because they would be missing from the generated rules without any notice.</summary>
     private YamlMappingNode ReadMapping(YamlNode node, string[] required, params string[] optional)
     {
         var mapping = (YamlMappingNode)node;
         var keys = mapping.Select(entry => entry.Key.ToString()).ToList();
-        return keys.Except([.. required, .. optional]).FirstOrDefault() is { } unknown ? throw CreateError(node, $"unknown key {unknown}")
-            : required.Except(keys).FirstOrDefault() is { } missing ? throw CreateError(node, $"missing key {missing}")
-            : mapping;
+        if (keys.Except([.. required, .. optional]).FirstOrDefault() is { } unknown)
+        {
+            throw CreateError(node, $"unknown key {unknown}");
+        }
+
+        if (required.Except(keys).FirstOrDefault() is { } missing)
+        {
+            throw CreateError(node, $"missing key {missing}");
+        }
+
+        return mapping;
     }
 
     /// <summary>Returns the comment lines above a mapping, except those that start with <c>##</c>.</summary>
-    private string ReadComment(YamlMappingNode mapping) => string.Concat(
-        _lines.Take((int)mapping.Children[0].Key.Start.Line - 1).Reverse().TakeWhile(line => line.TrimStart().StartsWith('#')).Reverse()
-            .Select(line => line.TrimStart() + "\n").Where(line => !line.StartsWith("##", StringComparison.Ordinal)));
+    private string ReadComment(YamlMappingNode mapping)
+    {
+        var linesAbove = _lines.Take((int)mapping.Children[0].Key.Start.Line - 1).Select(line => line.TrimStart());
+        var comment = linesAbove.Reverse().TakeWhile(line => line.StartsWith('#')).Reverse();
+        return string.Concat(comment.Where(line => !line.StartsWith("##", StringComparison.Ordinal)).Select(line => line + "\n"));
+    }
 
     private FormatException CreateError(YamlNode node, string problem) => new($"{fileName}:{node.Start.Line}: {problem}");
 

@@ -58,12 +58,18 @@ internal static class RuleGenerator
             .Select(label => $", {label.Replace("=", ": ", StringComparison.Ordinal)}"));
 
     // The YAML is written directly, because an emitter would not keep the comments and the line breaks that make the files readable.
-    private static string FormatGroups(IEnumerable<RuleGroup> groups, RuleValues values) => string.Concat(
-        groups.Select(group => $"{group.Comment}- name: {group.Name}\n  rules:\n" + string.Concat(group.Rules.Select(rule => rule switch
+    private static string FormatGroups(IEnumerable<RuleGroup> groups, RuleValues values) =>
+        string.Concat(groups.Select(group => FormatGroup(group, values)));
+
+    private static string FormatGroup(RuleGroup group, RuleValues values)
+    {
+        var rules = group.Rules.Select(rule => rule switch
         {
             Alert alert => bool.Parse(values.GetText(alert.EnabledSetting)) ? FormatAlert(alert, values) : "",
             _ => FormatRecord(rule, values),
-        }))));
+        });
+        return $"{group.Comment}- name: {group.Name}\n  rules:\n" + string.Concat(rules);
+    }
 
     private static string FormatRecord(Rule rule, RuleValues values) => FormatHead("record", rule, values, forDuration: "0s")
         + (rule.RecordLabels.Count == 0 ? "" : "    labels:\n")
@@ -87,9 +93,11 @@ internal static class RuleGenerator
         var dashboardUrl = values.GetText("dashboard_url") is { Length: > 0 } grafanaUrl
             ? grafanaUrl.TrimEnd('/') + alert.DashboardPath
             : Quote(alert.DefaultDashboardUrl);
+        var forLine = alert.ForSetting is null ? "" : $"    for: {forDuration}\n";
+        var keepFiringForLine = keepFiringFor == "0s" ? "" : $"    keep_firing_for: {keepFiringFor}\n";
         return new StringBuilder(FormatHead("alert", alert, values, forDuration))
-            .Append(alert.ForSetting is null ? "" : $"    for: {forDuration}\n")
-            .Append(keepFiringFor == "0s" ? "" : $"    keep_firing_for: {keepFiringFor}\n")
+            .Append(forLine)
+            .Append(keepFiringForLine)
             .Append("    labels:\n")
             .Append($"      severity: {severity}\n")
             .AppendJoin("", values.Labels.Select(label => $"      {label.Name}: {QuotedText.QuoteIfNeeded(label.Value)}\n"))

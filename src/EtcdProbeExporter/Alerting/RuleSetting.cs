@@ -23,6 +23,11 @@ internal sealed record RuleSetting(string Key, string Kind, string Default, stri
     public string? Validate(string text)
     {
         var (value, error) = Parser.Parse(text);
+        if (error is not null)
+        {
+            return error;
+        }
+
         (string? min, string? max) = Limits?.Split(' ') switch
         {
             [var from, "to", var to] => (from, to),
@@ -30,9 +35,13 @@ internal sealed record RuleSetting(string Key, string Kind, string Default, stri
             ["at", "most", var to] => (null, to),
             _ => (null, null),
         };
-        return error is not null ? error
-            : (min is null || value >= Parser.Parse(min).Number) && (max is null || value <= Parser.Parse(max).Number) ? null
-            : min is null || max is null ? $"must be {Limits}"
-            : $"must be between {min} and {max}";
+        var meetsMin = min is null || value >= Parser.Parse(min).Number;
+        var meetsMax = max is null || value <= Parser.Parse(max).Number;
+        if (meetsMin && meetsMax)
+        {
+            return null;
+        }
+
+        return min is null || max is null ? $"must be {Limits}" : $"must be between {min} and {max}";
     }
 }

@@ -29,10 +29,7 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
     public static IReadOnlyDictionary<string, RuleValueParser> ByKind { get; } = new Dictionary<string, RuleValueParser>
     {
         ["duration"] = new(ParseDuration),
-        ["edge"] = new(
-            text => ParseDuration(text) is var (value, error) && (error is not null || BucketBounds.Contains(value)) ? (value, error)
-                : (0, $"must be {BucketBoundsDescription}"),
-            BucketBoundsDescription),
+        ["edge"] = new(ParseBucketBound, BucketBoundsDescription),
         ["share"] = new(ParseRatio),
         ["number"] = new(text => ParseDecimal(text) is { } value ? (value, null) : (0, "expected a number")),
         ["switch"] = FromValidator(text => bool.TryParse(text, out _) ? null : "expected true or false"),
@@ -41,27 +38,41 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
         ["word"] = FromValidator(text => WordRegex().IsMatch(text) ? null : "must contain only letters, digits, - and _"),
         ["matchers"] = FromValidator(text => MatchersRegex().IsMatch(text) ? null
             : "expected PromQL label matchers, such as job=\"etcd\",env!=\"test\""),
-        ["cluster_labels"] = FromValidator(
-            text => !LabelNamesRegex().IsMatch(text) ? "expected a comma-separated list of label names"
-                : !RuleValues.SplitList(text).Contains("etcd_cluster") ? "must include etcd_cluster"
-                : RuleValues.SplitList(text).Intersect(ReservedLabels).FirstOrDefault() is { } reserved
-                    ? $"{reserved} is reserved by the rules and cannot identify a cluster"
-                : null,
-            "no reserved labels, such as instance or node"),
+        ["cluster_labels"] = FromValidator(ValidateClusterLabels, "no reserved labels, such as instance or node"),
         ["label"] = FromValidator(_ => null),
         ["object_labels"] = FromValidator(text => KubernetesLabelsRegex().IsMatch(text) ? null
             : "expected Kubernetes labels, such as release=prometheus,team=infra"),
         ["url"] = FromValidator(ValidateUrl),
-        ["runbook_url"] = FromValidator(
-            text => ValidateUrl(text) ?? (text.Length == 0 || text.Contains("{name}", StringComparison.Ordinal) ? null
-                : "must contain {name} as a placeholder for the alert name"),
-            "must contain {name}"),
+        ["runbook_url"] = FromValidator(ValidateRunbookUrl, "must contain {name}"),
     };
 
     /// <summary>Returns an error if the name cannot be used for a custom label on every alert, or null if the name is valid.</summary>
-    public static string? ValidateLabelName(string name) => !LabelNamesRegex().IsMatch(name) || name.Contains(',') ? "invalid label name"
-        : name == "etcd_cluster" || ReservedLabels.Contains(name) ? $"{name} is reserved by the rules"
-        : null;
+    public static string? ValidateLabelName(string name)
+    {
+        if (!LabelNamesRegex().IsMatch(name) || name.Contains(','))
+        {
+            return "invalid label name";
+        }
+
+        return name == "etcd_cluster" || ReservedLabels.Contains(name) ? $"{name} is reserved by the rules" : null;
+    }
+
+    private static string? ValidateClusterLabels(string text)
+    {
+        if (!LabelNamesRegex().IsMatch(text))
+        {
+            return "expected a comma-separated list of label names";
+        }
+
+        var labels = RuleValues.SplitList(text);
+        if (!labels.Contains("etcd_cluster"))
+        {
+            return "must include etcd_cluster";
+        }
+
+        var reserved = labels.Intersect(ReservedLabels).FirstOrDefault();
+        return reserved is null ? null : $"{reserved} is reserved by the rules and cannot identify a cluster";
+    }
 
     private static RuleValueParser FromValidator(Func<string, string?> validate, string? limits = null) =>
         new(text => (0, validate(text)), limits);
@@ -72,14 +83,43 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
         return (duration.TotalSeconds, error);
     }
 
+    private static (double Number, string? Error) ParseBucketBound(string text)
+    {
+        var (seconds, error) = ParseDuration(text);
+        if (error is null && !BucketBounds.Contains(seconds))
+        {
+            return (0, $"must be {BucketBoundsDescription}");
+        }
+
+        return (seconds, error);
+    }
+
     // Rounding makes 14.4% parse as 0.144 instead of 0.14400000000000002.
-    private static (double Number, string? Error) ParseRatio(string text) =>
-        (text.EndsWith('%') ? ParseDecimal(text[..^1]) / 100 : ParseDecimal(text)) is >= 0 and <= 1 and var ratio
-            ? (Math.Round(ratio, 9), null) : (0, "expected a value from 0% to 100%, such as 80% or 0.8");
+    private static (double Number, string? Error) ParseRatio(string text)
+    {
+        var ratio = text.EndsWith('%') ? ParseDecimal(text[..^1]) / 100 : ParseDecimal(text);
+        if (ratio is null or < 0 or > 1)
+        {
+            return (0, "expected a value from 0% to 100%, such as 80% or 0.8");
+        }
+
+        return (Math.Round(ratio.Value, 9), null);
+    }
 
     private static double? ParseDecimal(string text) =>
         double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
             ? value : null;
+
+    private static string? ValidateRunbookUrl(string text)
+    {
+        if (ValidateUrl(text) is { } error)
+        {
+            return error;
+        }
+
+        var lacksPlaceholder = text.Length > 0 && !text.Contains("{name}", StringComparison.Ordinal);
+        return lacksPlaceholder ? "must contain {name} as a placeholder for the alert name" : null;
+    }
 
     /// <summary>Returns an error unless the text is empty or an HTTP or HTTPS URL.</summary>
     private static string? ValidateUrl(string text) =>

@@ -32,8 +32,11 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
     public IEnumerable<string> ClusterLabels => SplitList(GetText(ClusterLabelsKey)).Distinct();
 
     /// <summary>Returns the numeric value. Durations are in seconds, and percentages are ratios from 0 to 1.</summary>
-    public double GetNumber(RuleSetting setting) => setting.Parser.Parse(GetText(setting)).Number
-        * (setting.ScalesWithKey is { } factorKey && !overrides.ContainsKey(setting.Key) ? GetNumber(factorKey) : 1);
+    public double GetNumber(RuleSetting setting)
+    {
+        var number = setting.Parser.Parse(GetText(setting)).Number;
+        return setting.ScalesWithKey is { } factorKey && !overrides.ContainsKey(setting.Key) ? number * GetNumber(factorKey) : number;
+    }
 
     public double GetNumber(string key) => GetNumber(RuleSettings.Get(key));
 
@@ -71,7 +74,8 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
     /// </summary>
     public string GetForDuration(Alert alert)
     {
-        var (span, minDuration) = (ParseDuration(alert.ForSetting is null ? "0s" : GetText(alert.ForSetting)), ScrapeInterval * 4 / 3);
+        var span = ParseDuration(alert.ForSetting is null ? "0s" : GetText(alert.ForSetting));
+        var minDuration = ScrapeInterval * 4 / 3;
         return PrometheusDuration.Format(span == TimeSpan.Zero || span > minDuration ? span : minDuration);
     }
 

@@ -64,12 +64,7 @@ internal static class RuleValuesLoader
 
         foreach (var (key, value) in entries.Where(entry => entry.Key != ProfileKey))
         {
-            var label = key.StartsWith(RuleValues.LabelPrefix, StringComparison.Ordinal) ? key[RuleValues.LabelPrefix.Length..] : null;
-            if (AlertCatalog.Settings.FirstOrDefault(setting => setting.Key == (label is null ? key : CustomLabelKey)) is not { } setting)
-            {
-                errors.Add(value.Origin, $"unknown key; {GetKeyHint(key)}");
-            }
-            else if (!errors.Add(value, (label is null ? null : RuleValueParser.ValidateLabelName(label)) ?? setting.Validate(value.Text)))
+            if (ValidateEntry(key, value, errors))
             {
                 accepted[key] = value;
             }
@@ -78,7 +73,8 @@ internal static class RuleValuesLoader
         var ruleValues = new RuleValues(accepted.ToDictionary(raw => raw.Key, raw => raw.Value.Text));
         foreach (var setting in RuleSettings.All.Where(setting => setting.LessThanKey is not null))
         {
-            if (RuleSettings.Get(setting.LessThanKey!) is var bound && ruleValues.GetNumber(setting) >= ruleValues.GetNumber(bound))
+            var bound = RuleSettings.Get(setting.LessThanKey!);
+            if (ruleValues.GetNumber(setting) >= ruleValues.GetNumber(bound))
             {
                 var raw = accepted.GetValueOrDefault(setting.Key)
                     ?? new RawSetting(ruleValues.Format(setting), new SettingOrigin(setting.Key));
@@ -89,19 +85,37 @@ internal static class RuleValuesLoader
         return ruleValues;
     }
 
+    /// <summary>Returns whether the key is known and its value is valid. If not, an error is recorded.</summary>
+    private static bool ValidateEntry(string key, RawSetting value, ConfigurationErrors errors)
+    {
+        var isLabel = key.StartsWith(RuleValues.LabelPrefix, StringComparison.Ordinal);
+        var settingKey = isLabel ? CustomLabelKey : key;
+        if (AlertCatalog.Settings.FirstOrDefault(known => known.Key == settingKey) is not { } setting)
+        {
+            errors.Add(value.Origin, $"unknown key; {GetKeyHint(key)}");
+            return false;
+        }
+
+        var nameError = isLabel ? RuleValueParser.ValidateLabelName(key[RuleValues.LabelPrefix.Length..]) : null;
+        var error = nameError ?? setting.Validate(value.Text);
+        errors.Add(value, error);
+        return error is null;
+    }
+
     // If the alert exists, its own keys are better suggestions than the closest match among all keys.
     private static string GetKeyHint(string key)
     {
         var alert = key[..(key.IndexOf('.', StringComparison.Ordinal) + 1)];
-        List<string> alertKeys = [
-            .. AlertCatalog.Settings.Select(setting => setting.Key)
-                .Where(known => alert.Length > 0 && known.StartsWith(alert, StringComparison.Ordinal))];
-        return alertKeys.Count > 0
-            && NameSuggester.Suggest(key[alert.Length..], alertKeys.Select(known => known[alert.Length..])) is { } suffix
-            ? $"did you mean {alert}{suffix}?"
-            : alertKeys.Count > 0 ? $"expected one of {string.Join(", ", alertKeys)}"
-            : NameSuggester.Suggest(key, AlertCatalog.Settings.Select(setting => setting.Key)) is { } nearest ? $"did you mean {nearest}?"
-            : "run 'etcd-probe-exporter rules --help' to list all keys";
+        var allKeys = AlertCatalog.Settings.Select(setting => setting.Key).ToList();
+        var alertKeys = allKeys.FindAll(known => alert.Length > 0 && known.StartsWith(alert, StringComparison.Ordinal));
+        if (alertKeys.Count > 0)
+        {
+            var suffix = NameSuggester.Suggest(key[alert.Length..], alertKeys.Select(known => known[alert.Length..]));
+            return suffix is null ? $"expected one of {string.Join(", ", alertKeys)}" : $"did you mean {alert}{suffix}?";
+        }
+
+        var nearest = NameSuggester.Suggest(key, allKeys);
+        return nearest is null ? "run 'etcd-probe-exporter rules --help' to list all keys" : $"did you mean {nearest}?";
     }
 
     /// <summary>Reads the values in a YAML file. Keys can be dotted, as in <c>EtcdWalFsyncSlow.page: 1s</c>, or nested.</summary>

@@ -21,10 +21,18 @@ internal sealed partial class RunbookSteps
     /// <summary>
     /// Returns the text for the first of the given cases that has a step, or the default text if none does. Placeholders are not replaced.
     /// </summary>
-    public string GetText(IEnumerable<string> cases) =>
-        cases.Select(candidate => Steps.FirstOrDefault(step => step.Cases.Contains(candidate)))
-            .FirstOrDefault(step => step is not null)?.Text
-            ?? (Steps is [.., var last] ? last.Text : "");
+    public string GetText(IEnumerable<string> cases)
+    {
+        foreach (var candidate in cases)
+        {
+            if (Steps.FirstOrDefault(step => step.Cases.Contains(candidate)) is { } match)
+            {
+                return match.Text;
+            }
+        }
+
+        return Steps is [.., var last] ? last.Text : "";
+    }
 
     /// <summary>Replaces placeholders such as <c>{member}</c> with their values.</summary>
     public static string FillPlaceholders(string text, Func<string, string> getValue) =>

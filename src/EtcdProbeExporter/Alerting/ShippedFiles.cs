@@ -23,10 +23,16 @@ internal static partial class ShippedFiles
         .. GetResourceNames().Select(name => (name[ResourcePrefix.Length..], RenderResource(name, values))),
     ];
 
-    private static string RenderResource(string name, RuleValues values) =>
-        name == ResourcePrefix + "alertmanager.yml" ? AlertmanagerExample.Rewrite(ReadResource(name), values)
-        : name.EndsWith(".json", StringComparison.Ordinal) ? RewriteRunbookLinks(ReadResource(name), values)
-        : ReadResource(name);
+    private static string RenderResource(string name, RuleValues values)
+    {
+        var content = ReadResource(name);
+        if (name == ResourcePrefix + "alertmanager.yml")
+        {
+            return AlertmanagerExample.Rewrite(content, values);
+        }
+
+        return name.EndsWith(".json", StringComparison.Ordinal) ? RewriteRunbookLinks(content, values) : content;
+    }
 
     /// <summary>
     /// Points a dashboard's runbook links at <c>runbook_url</c>, if it is set. By default, they point to the exporter that is selected in
