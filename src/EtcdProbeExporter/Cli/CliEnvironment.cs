@@ -54,14 +54,23 @@ internal sealed record CliEnvironment(
         && int.TryParse(GetVariable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
 
     /// <summary>The socket on which systemd expects keep-alive messages from this process, or null if it expects none.</summary>
-    public string? SystemdWatchdogSocket =>
-        GetVariable("WATCHDOG_USEC") is null || (GetVariable("WATCHDOG_PID") is { } pid && pid != Environment.ProcessId.ToString()) ? null
-        : GetVariable("NOTIFY_SOCKET") switch
+    public string? SystemdWatchdogSocket
+    {
+        get
         {
-            ['@', .. var name] => $"\0{name}", // The abstract namespace.
-            ['/', ..] path => path,
-            _ => null,
-        };
+            if (GetVariable("WATCHDOG_USEC") is null || (GetVariable("WATCHDOG_PID") is { } pid && pid != Environment.ProcessId.ToString()))
+            {
+                return null;
+            }
+
+            return GetVariable("NOTIFY_SOCKET") switch
+            {
+                ['@', .. var name] => $"\0{name}", // The abstract namespace.
+                ['/', ..] path => path,
+                _ => null,
+            };
+        }
+    }
 
     /// <summary>The value of RLIMIT_NOFILE, or null if it is unknown.</summary>
     public double? OpenFileLimit { get; init; }
@@ -76,20 +85,24 @@ internal sealed record CliEnvironment(
     public static CliEnvironment FromCurrentProcess()
     {
         ReserveStandardDescriptors();
-        var (output, error) = (IsInherited(1), IsInherited(2));
+        var hasOutput = IsInherited(descriptor: 1);
+        var hasError = IsInherited(descriptor: 2);
+        var output = hasOutput ? Console.OpenStandardOutput() : null;
+        var error = hasError ? Console.OpenStandardError() : null;
+        var outputIsTerminal = hasOutput && !Console.IsOutputRedirected;
+        int? terminalWidth = outputIsTerminal ? GetTerminalWidth() : null;
         return new CliEnvironment(
-            TextWriter.Synchronized(new StandardStreamWriter(output ? Console.OpenStandardOutput() : null, throwOnFailure: true)),
-            TextWriter.Synchronized(new StandardStreamWriter(error ? Console.OpenStandardError() : null, throwOnFailure: false)),
+            TextWriter.Synchronized(new StandardStreamWriter(output, throwOnFailure: true)),
+            TextWriter.Synchronized(new StandardStreamWriter(error, throwOnFailure: false)),
             Environment.GetEnvironmentVariable,
             RegularFile.ReadAllText)
         {
             OnStarted = ProcessSetup.ReleaseStartupMemory,
             VariableNames = [.. Environment.GetEnvironmentVariables().Keys.Cast<string>()],
             GetCommandLines = ReadCommandLines,
-            OutputIsTerminal = output && !Console.IsOutputRedirected,
-            OutputWidth = GetOutputWidth(
-                Environment.GetEnvironmentVariable("COLUMNS"), output && !Console.IsOutputRedirected ? GetTerminalWidth() : null),
-            ErrorIsTerminal = error && !Console.IsErrorRedirected,
+            OutputIsTerminal = outputIsTerminal,
+            OutputWidth = GetOutputWidth(Environment.GetEnvironmentVariable("COLUMNS"), terminalWidth),
+            ErrorIsTerminal = hasError && !Console.IsErrorRedirected,
             OpenFileLimit = RegularFile.ReadTextOrNull("/proc/self/limits") is { } limits ? ProcFileParser.ParseMaxOpenFiles(limits) : null,
         };
     }
@@ -98,9 +111,12 @@ internal sealed record CliEnvironment(
     /// Returns the output width from COLUMNS or the terminal, clamped to a usable range. If neither is available, the width is unlimited.
     /// Redirected output is usually searched line by line, so it must not be wrapped or split.
     /// </summary>
-    public static int GetOutputWidth(string? columns, int? terminal) =>
-        (ValueParsers.ParseWholeNumber(columns) is > 0 and var requested ? requested : terminal) is { } width
-            ? Math.Clamp(width, 60, 200) : int.MaxValue;
+    public static int GetOutputWidth(string? columns, int? terminal)
+    {
+        var requested = ValueParsers.ParseWholeNumber(columns);
+        var width = requested is > 0 ? requested : terminal;
+        return width is null ? int.MaxValue : Math.Clamp(width.Value, 60, 200);
+    }
 
     /// <summary>
     /// Opens /dev/null on any of the descriptors 0 to 2 that are free. A new descriptor always gets the lowest free number (open(2)), so a
@@ -132,7 +148,8 @@ internal sealed record CliEnvironment(
     {
         try
         {
-            return Console.WindowWidth is > 0 and var width ? width : 80; // The width is 0 if the terminal size is not set.
+            var width = Console.WindowWidth;
+            return width > 0 ? width : 80; // The width is 0 if the terminal size is not set.
         }
         catch (IOException)
         {

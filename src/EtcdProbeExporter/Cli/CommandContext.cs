@@ -67,7 +67,8 @@ internal sealed record CommandContext(ParsedCommandLine Arguments, CliEnvironmen
     /// <summary>Loads the configuration, adds the endpoints from SRV discovery, and runs the hosted command.</summary>
     public async Task<int> RunHostedAsync(HostedCommand command, CancellationToken cancellationToken)
     {
-        var (loader, discovery) = (Loader, new SrvDiscovery(Environment.ResolveSrv));
+        var loader = Loader;
+        var discovery = new SrvDiscovery(Environment.ResolveSrv);
         var loaded = loader.Load();
         if (Validate(loaded) is null)
         {

@@ -15,9 +15,17 @@ internal static class CommandLine
         var context = new CommandContext(parsed, environment, serve, check);
         try
         {
-            return parsed.HasSwitch("--help") ? context.WriteResult(parsed.ExplicitSubcommand?.Help ?? HelpText.MainPage)
-                : parsed.HasSwitch("--version") ? context.WriteResult($"{BuildInformation.Current}\n")
-                : await parsed.Subcommand.RunAsync(context, cancellationToken);
+            if (parsed.HasSwitch("--help"))
+            {
+                return context.WriteResult(parsed.ExplicitSubcommand?.Help ?? HelpText.MainPage);
+            }
+
+            if (parsed.HasSwitch("--version"))
+            {
+                return context.WriteResult($"{BuildInformation.Current}\n");
+            }
+
+            return await parsed.Subcommand.RunAsync(context, cancellationToken);
         }
         catch (OutputFailedException e)
         {

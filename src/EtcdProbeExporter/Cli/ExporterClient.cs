@@ -25,9 +25,16 @@ internal static class ExporterClient
     /// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
     /// <param name="errors">Receives any errors. The result is not valid if an error is added.</param>
     public static HttpClientConfiguration LoadClientConfiguration(
-        string? file, TlsConfiguration? etcd, Func<string, string> readFile, ConfigurationErrors errors) =>
-        file is null && etcd is not null ? HttpClientConfiguration.FromEtcdTls(etcd, readFile) : HttpClientConfiguration.Read(
-            new RawSetting(file ?? "", new SettingOrigin(CheckSettings.HttpConfigFile.Name)), new SettingFileReader(readFile, errors));
+        string? file, TlsConfiguration? etcd, Func<string, string> readFile, ConfigurationErrors errors)
+    {
+        if (file is null && etcd is not null)
+        {
+            return HttpClientConfiguration.FromEtcdTls(etcd, readFile);
+        }
+
+        var path = new RawSetting(file ?? "", new SettingOrigin(CheckSettings.HttpConfigFile.Name));
+        return HttpClientConfiguration.Read(path, new SettingFileReader(readFile, errors));
+    }
 
     /// <summary>
     /// Sends a GET request and returns either the response body or an error message. The timeout applies to each request. Throws only if
@@ -54,18 +61,21 @@ internal static class ExporterClient
                 return await GetAsync(url, fallback, timeout, cancellationToken, tls);
             }
 
-            return response.IsSuccessStatusCode
-                ? (await response.Content.ReadAsByteArrayAsync(cancellationToken), null, CallOutcome.HttpResponse)
-                : (null, $"{url} returned HTTP {(int)response.StatusCode}"
-                    + (response.StatusCode == HttpStatusCode.Unauthorized ? "; set the username and password in --http.config.file" : ""),
-                    response.StatusCode == HttpStatusCode.BadRequest ? CallOutcome.ProtocolError : CallOutcome.HttpResponse);
+            if (response.IsSuccessStatusCode)
+            {
+                return (await response.Content.ReadAsByteArrayAsync(cancellationToken), null, CallOutcome.HttpResponse);
+            }
+
+            var hint = response.StatusCode == HttpStatusCode.Unauthorized ? "; set the username and password in --http.config.file" : "";
+            var outcome = response.StatusCode == HttpStatusCode.BadRequest ? CallOutcome.ProtocolError : CallOutcome.HttpResponse;
+            return (null, $"{url} returned HTTP {(int)response.StatusCode}{hint}", outcome);
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return (null, $"request to {url} failed: {(e.InnerException as AuthenticationException ?? e).Message}",
-                (e as HttpRequestException)?.HttpRequestError
-                    is null or HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError
-                    ? CallOutcome.NoResponse : CallOutcome.ProtocolError);
+            var cause = e.InnerException as AuthenticationException ?? e;
+            var isUnreachable = e is TaskCanceledException
+                or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError };
+            return (null, $"request to {url} failed: {cause.Message}", isUnreachable ? CallOutcome.NoResponse : CallOutcome.ProtocolError);
         }
     }
 
@@ -88,9 +98,12 @@ internal static class ExporterClient
         };
         var (_, _, outcome) = await GetAsync(other, new HttpClientConfiguration(), timeout, cancellationToken, tls);
         var address = other.GetLeftPart(UriPartial.Authority);
-        return !isTls && receivedCertificate ? $"{url.Authority} expects HTTPS, but the request used HTTP; use {address}"
-            : isTls && outcome == CallOutcome.HttpResponse ? $"{url.Authority} expects HTTP, but the request used HTTPS; use {address}"
-            : null;
+        if (isTls)
+        {
+            return outcome == CallOutcome.HttpResponse ? $"{url.Authority} expects HTTP, but the request used HTTPS; use {address}" : null;
+        }
+
+        return receivedCertificate ? $"{url.Authority} expects HTTPS, but the request used HTTP; use {address}" : null;
     }
 
     /// <summary>Fetches and deserializes a JSON document. The exporter's URL can include the path prefix of a reverse proxy.</summary>
@@ -110,10 +123,15 @@ internal static class ExporterClient
             error = await DetectSchemeMismatchAsync(url, timeout, cancellationToken) ?? error;
         }
 
+        if (body is null)
+        {
+            return (null, error);
+        }
+
         try
         {
-            return body is null ? (null, error)
-                : JsonSerializer.Deserialize(body, type) is { } document ? (document, null)
+            return JsonSerializer.Deserialize(body, type) is { } document
+                ? (document, null)
                 : (null, $"{url} returned an empty JSON document");
         }
         catch (JsonException)

@@ -40,10 +40,7 @@ internal sealed class HealthCheckCommand() : CliCommand("healthcheck")
         }
 
         var listen = configuration.Web.ListenAddresses[0];
-        var address = listen.Address is null || listen.Address.Equals(IPAddress.Any) ? IPAddress.Loopback
-            : listen.Address.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback
-            : listen.Address;
-        var path = $"{new IPEndPoint(address, listen.Port)}/-/healthy";
+        var path = $"{new IPEndPoint(GetConnectAddress(listen), listen.Port)}/-/healthy";
         var (_, error, _) = await ExporterClient.GetAsync(new Uri($"http://{path}"), InsecureClient, Timeout, cancellationToken);
 
         // The image's health check does not know the exporter's flags, so the only way to detect TLS is to try it.
@@ -64,20 +61,36 @@ internal sealed class HealthCheckCommand() : CliCommand("healthcheck")
     public static ExporterConfiguration? LoadConfiguration(CommandContext context)
     {
         var flags = context.Flags.ToDictionary();
-        var running = context.Environment.GetCommandLines().Select(ParseIfExporter).Where(line => line?.Subcommand is RunCommand)
-            .Select(line => line!.GetValues(WebSettings.ListenAddresses));
-
-        // If one of several exporters uses the default address, check that one. The same command does so when no process is visible.
-        if (!flags.ContainsKey(ListenAddressFlag) && running.ToList() is [var first, ..] all
-            && all.TrueForAll(addresses => addresses.Count > 0))
+        if (!flags.ContainsKey(ListenAddressFlag) && FindRunningListenAddresses(context.Environment) is { } addresses)
         {
-            flags[ListenAddressFlag] = first;
+            flags[ListenAddressFlag] = addresses;
         }
 
         return context.Validate((context with { Flags = flags }).Loader.LoadFlagsOnly());
     }
 
     protected override bool UsesSetting(Setting setting) => setting == WebSettings.ListenAddresses;
+
+    private static IPAddress GetConnectAddress(ListenAddress listen)
+    {
+        if (listen.Address is null || listen.Address.Equals(IPAddress.Any))
+        {
+            return IPAddress.Loopback;
+        }
+
+        return listen.Address.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback : listen.Address;
+    }
+
+    /// <summary>Returns the listen addresses of the first running exporter, or null to use the default address.</summary>
+    private static IReadOnlyList<string>? FindRunningListenAddresses(CliEnvironment environment)
+    {
+        var exporters = environment.GetCommandLines().Select(ParseIfExporter).OfType<ParsedCommandLine>()
+            .Where(line => line.Subcommand is RunCommand);
+        var addressLists = exporters.Select(line => line.GetValues(WebSettings.ListenAddresses)).ToList();
+
+        // If one of several exporters uses the default address, check that one. The same command does so when no process is visible.
+        return addressLists.Count == 0 || addressLists.Exists(addresses => addresses.Count == 0) ? null : addressLists[0];
+    }
 
     private static ParsedCommandLine? ParseIfExporter(IReadOnlyList<string> commandLine)
     {

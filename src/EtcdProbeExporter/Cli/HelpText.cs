@@ -83,10 +83,17 @@ internal static class HelpText
         SettingCatalog.Topics.Select(topic =>
             FormatTopic(topic with { Settings = [.. topic.Settings.Where(setting => setting.Flag is not null && filter(setting))] })));
 
-    public static string FormatTopic(HelpTopic topic) => topic.Settings.Count == 0 ? ""
-        : $"\n{topic.Heading}\n"
-            + string.Concat(topic.Settings.Select(setting => FormatEntry(FormatFlagNames(setting), GetDescriptionWords(setting))))
-            + (topic.Note is null ? "" : $"  {topic.Note}\n");
+    public static string FormatTopic(HelpTopic topic)
+    {
+        if (topic.Settings.Count == 0)
+        {
+            return "";
+        }
+
+        var entries = topic.Settings.Select(setting => FormatEntry(FormatFlagNames(setting), GetDescriptionWords(setting)));
+        var note = topic.Note is null ? "" : $"  {topic.Note}\n";
+        return $"\n{topic.Heading}\n{string.Concat(entries)}{note}";
+    }
 
     public static string FormatFlagNames(Setting setting)
     {
@@ -103,18 +110,26 @@ internal static class HelpText
             "default" => "default: \"default\"",
             var value => $"default: {value}",
         };
-        var constraint = setting.Parser.ConstraintDescription is not { } text ? null
-            : setting.Parser.DescribesForbiddenValues ? text
-            : $"allowed: {text}";
+        var constraint = setting.Parser.ConstraintDescription switch
+        {
+            null => null,
+            var text when setting.Parser.DescribesForbiddenValues => text,
+            var text => $"allowed: {text}",
+        };
         string[] details = [.. new[] { setting.Variable, defaultValue, constraint }.OfType<string>()];
-        return setting.Help.Split(' ').Concat(
-            details.Select((detail, i) => $"{(i == 0 ? "[" : "")}{detail}{(i == details.Length - 1 ? "]" : ";")}"));
+        return setting.Help.Split(' ').Concat(details.Select((detail, i) =>
+        {
+            var before = i == 0 ? "[" : "";
+            var after = i == details.Length - 1 ? "]" : ";";
+            return before + detail + after;
+        }));
     }
 
     /// <summary>Formats a two-column entry. Names that are too long for the first column get their own line.</summary>
     public static string FormatEntry(string names, IEnumerable<string> words)
     {
-        var (first, indent) = ($"  {names}", new string(' ', DescriptionColumn));
+        var first = $"  {names}";
+        var indent = new string(' ', DescriptionColumn);
         return (first.Length < DescriptionColumn ? first.PadRight(DescriptionColumn) : $"{first}\n{indent}")
             + TextWrapper.Wrap(words, DescriptionColumn, indent, Width);
     }

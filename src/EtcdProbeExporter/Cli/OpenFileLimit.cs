@@ -18,8 +18,12 @@ internal static class OpenFileLimit
     public static string? Validate(double? limit, int endpoints)
     {
         var needed = BaseDescriptors + (DescriptorsPerEndpoint * endpoints);
-        return limit < needed
-            ? $"the open file limit is {limit}, but probing {endpoints} {(endpoints == 1 ? "endpoint" : "endpoints")} needs about {needed}; raise LimitNOFILE (systemd) or ulimit -n"
-            : null;
+        if (limit is not null && limit < needed)
+        {
+            var noun = endpoints == 1 ? "endpoint" : "endpoints";
+            return $"the open file limit is {limit}, but probing {endpoints} {noun} needs about {needed}; raise LimitNOFILE (systemd) or ulimit -n";
+        }
+
+        return null;
     }
 }

@@ -88,9 +88,23 @@ internal sealed class ParsedCommandLine
         }
 
         // The subcommand's own flags take precedence. The etcdctl-style --cluster is a switch, but for report and runbook it has a value.
-        var subcommand = tokens.Where((_, i) => i == 0 || FindFlag(AllFlags, tokens[i - 1]) is not { Parser.IsSwitch: false })
-            .SelectMany(argument => CliCommand.All.Where(subcommand => subcommand.Name == argument)).FirstOrDefault();
-        return [.. tokens.SelectMany(argument => NormalizeArgument(argument, [.. subcommand?.Flags ?? [], .. AllFlags]))];
+        Setting[] flags = [.. FindSubcommand(tokens)?.Flags ?? [], .. AllFlags];
+        return [.. tokens.SelectMany(argument => NormalizeArgument(argument, flags))];
+    }
+
+    /// <summary>Finds the first argument that names a subcommand and is not the value of a flag.</summary>
+    private static CliCommand? FindSubcommand(List<string> tokens)
+    {
+        foreach (var (index, token) in tokens.Index())
+        {
+            var isFlagValue = index > 0 && FindFlag(AllFlags, tokens[index - 1]) is { Parser.IsSwitch: false };
+            if (!isFlagValue && CliCommand.All.FirstOrDefault(command => command.Name == token) is { } subcommand)
+            {
+                return subcommand;
+            }
+        }
+
+        return null;
     }
 
     private static string[] NormalizeArgument(string argument, Setting[] flags) => argument switch

@@ -49,7 +49,9 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
         var exporter = context.ReadFlag(Url) ?? new Uri(DefaultExporterUrl);
         var client = HttpClientConfiguration.Read(context.GetRawValue(HttpConfigFile), context.Files)
             .WithFlags(context.Flags, context.Files);
-        var (since, cluster, format) = (context.ReadFlag(Since), context.ReadFlag(Cluster), context.ReadFlag(Output));
+        var since = context.ReadFlag(Since);
+        var cluster = context.ReadFlag(Cluster);
+        var format = context.ReadFlag(Output);
         var journal = context.ReadFlag(JournalFile);
         if (context.Errors.HasErrors)
         {

@@ -42,21 +42,31 @@ internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile,
 
     private static int Run(CommandContext context)
     {
-        var (values, directory) = (context.GetRawValue(Values), context.GetRawValue(Output));
+        var values = context.GetRawValue(Values);
+        var directory = context.GetRawValue(Output);
         var ruleValues = RuleValuesLoader.Load(
             [.. context.Arguments.GetValues(Set).Select(FlagValueCleaner.Clean)],
             context.ReadFlag(Profile),
             context.Files.Read(values) is { } text ? (values.Text, text) : null,
             context.Errors);
-        if (!context.Errors.HasErrors && !directory.IsEmptyFlag)
+        if (context.Errors.HasErrors)
         {
-            context.Errors.Add(directory, OutputDirectory.Write(directory.Text, ShippedFiles.Generate(ruleValues)));
+            return context.ReportErrors();
         }
 
-        return context.Errors.HasErrors ? context.ReportErrors()
-            : directory.IsEmptyFlag ? context.WriteResult("groups:\n" + RuleGenerator.GenerateGroups(ruleValues))
-            : context.WriteResult(
-                $"wrote {ShippedFiles.Generate(ruleValues).Count} files to {directory.Text}\n{FormatUrlHint(ruleValues)}");
+        if (directory.IsEmptyFlag)
+        {
+            return context.WriteResult("groups:\n" + RuleGenerator.GenerateGroups(ruleValues));
+        }
+
+        var files = ShippedFiles.Generate(ruleValues);
+        if (OutputDirectory.Write(directory.Text, files) is { } error)
+        {
+            context.Errors.Add(directory, error);
+            return context.ReportErrors();
+        }
+
+        return context.WriteResult($"wrote {files.Count} files to {directory.Text}\n{FormatUrlHint(ruleValues)}");
     }
 
     private static IEnumerable<string> GetDescriptionWords(RuleSetting setting) => setting.Help.Split(' ')
@@ -68,12 +78,18 @@ internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile,
     /// </summary>
     private static string FormatUrlHint(RuleValues ruleValues)
     {
-        string[] suggestions =
-        [
-            .. ruleValues.GetText("dashboard_url").Length > 0 ? Array.Empty<string>() : ["--set dashboard_url=https://GRAFANA"],
-            .. ruleValues.GetText("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://RUNBOOKS/{name}"],
-        ];
-        return suggestions.Length == 0 ? ""
+        var suggestions = new List<string>();
+        if (ruleValues.GetText("dashboard_url").Length == 0)
+        {
+            suggestions.Add("--set dashboard_url=https://GRAFANA");
+        }
+
+        if (ruleValues.GetText("runbook_url").Length == 0)
+        {
+            suggestions.Add("--set runbook_url=https://RUNBOOKS/{name}");
+        }
+
+        return suggestions.Count == 0 ? ""
             : $"alerts link to pages served by the exporter; to link to your own, use {string.Join(" and ", suggestions)}\n";
     }
 }

@@ -60,12 +60,24 @@ internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint
         var resolver = new RunbookContextResolver(
             context, context.ReadFlag(Cluster), context.ReadFlag(Endpoint), context.ReadFlag(Exporter), context.ReadFlag(HttpConfigFile));
         var keyPrefix = context.ReadFlag(KeyPrefix);
-        var runbookContext = name is null || context.Errors.HasErrors
-            ? new RunbookContext() : await resolver.ResolveAsync(name, cancellationToken);
-        runbookContext = runbookContext with { KeyPrefix = keyPrefix ?? runbookContext.KeyPrefix };
-        return context.Errors.HasErrors ? context.ReportErrors()
-            : context.WriteResult(name is null ? RunbookTextFormatter.FormatIndex()
-            : RunbookTextFormatter.Format(Runbook.Find(name)!, new RunbookSubstitutions(runbookContext), context.Environment.OutputWidth));
+        if (context.Errors.HasErrors)
+        {
+            return context.ReportErrors();
+        }
+
+        if (name is null)
+        {
+            return context.WriteResult(RunbookTextFormatter.FormatIndex());
+        }
+
+        var runbookContext = await resolver.ResolveAsync(name, cancellationToken);
+        if (context.Errors.HasErrors)
+        {
+            return context.ReportErrors();
+        }
+
+        var substitutions = new RunbookSubstitutions(runbookContext with { KeyPrefix = keyPrefix ?? runbookContext.KeyPrefix });
+        return context.WriteResult(RunbookTextFormatter.Format(Runbook.Find(name)!, substitutions, context.Environment.OutputWidth));
     }
 
     /// <summary>Selects the settings that identify the cluster and specify how to connect to it.</summary>

@@ -38,10 +38,7 @@ internal sealed class RunbookContextResolver(
             context.Errors.Add(new ConfigurationError("--endpoint", endpoint, error));
         }
 
-        var matches =
-            clusters.Where(c => clusterName is not null ? c.Name == clusterName : endpoint is null || FindEndpoint([c]) is not null)
-            .ToList();
-        var local = matches is [var match] ? match : clusters is [var only] && (clusterName is null || exporter is not null) ? only : null;
+        var local = SelectCluster(clusters);
         if (exporter is not null && await FetchFromExporterAsync(runbook, address, local?.Tls, cancellationToken) is { } remote)
         {
             return local?.Tls is { } tls && (tls.CaFile ?? tls.CertFile) is not null ? remote.WithCredentials(local) : remote;
@@ -54,6 +51,28 @@ internal sealed class RunbookContextResolver(
 
         return RunbookContext.FromConfiguration(
             local ?? new ClusterConfiguration { Name = "", Endpoints = [] }, FindEndpoint(clusters) ?? address);
+    }
+
+    /// <summary>Returns the configured cluster that the runbook is for, or null if no single cluster qualifies.</summary>
+    private ClusterConfiguration? SelectCluster(IReadOnlyList<ClusterConfiguration> clusters)
+    {
+        if (clusters.Where(MatchesFlags).ToList() is [var match])
+        {
+            return match;
+        }
+
+        // With an exporter, --cluster may name one of the exporter's clusters instead of the local one.
+        return clusters is [var only] && (clusterName is null || exporter is not null) ? only : null;
+    }
+
+    private bool MatchesFlags(ClusterConfiguration cluster)
+    {
+        if (clusterName is not null)
+        {
+            return cluster.Name == clusterName;
+        }
+
+        return endpoint is null || FindEndpoint([cluster]) is not null;
     }
 
     private EndpointAddress? FindEndpoint(IEnumerable<ClusterConfiguration> clusters) =>
@@ -107,9 +126,10 @@ internal sealed class RunbookContextResolver(
         }
 
         var label = endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : endpoint; // Labels have no scheme.
-        var query = string.Join('&', new[] { ("cluster", clusterName), ("endpoint", label) }
-            .Where(parameter => parameter.Item2 is not null)
-            .Select(parameter => $"{parameter.Item1}={Uri.EscapeDataString(parameter.Item2!)}"));
+        (string Name, string? Value)[] parameters = [("cluster", clusterName), ("endpoint", label)];
+        var query = string.Join('&', parameters
+            .Where(parameter => parameter.Value is not null)
+            .Select(parameter => $"{parameter.Name}={Uri.EscapeDataString(parameter.Value!)}"));
         var (runbookContext, error) = await ExporterClient.GetJsonAsync(
             exporter!, client, $"runbooks/{runbook}.json?{query}", RunbookJsonContext.Default.RunbookContext, RequestTimeout,
             cancellationToken);

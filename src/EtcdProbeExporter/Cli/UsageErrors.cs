@@ -22,10 +22,11 @@ internal static class UsageErrors
             }
 
             var isFlag = args[i].StartsWith('-');
-            errors.Add(isFlag ? CreateUnknownFlagError(GetFlagName(args[i]), result)
-                : CreateUnknownArgumentError(args[i], previous: i > 0 ? args[i - 1] : ""));
-            if ((isFlag || GetArgumentHint(args[i]) is not null)
-                && i + 1 < args.Count && !args[i + 1].StartsWith('-') && unmatched.Remove(args[i + 1]))
+            var previous = i > 0 ? args[i - 1] : "";
+            errors.Add(isFlag ? CreateUnknownFlagError(GetFlagName(args[i]), result) : CreateUnknownArgumentError(args[i], previous));
+            var mayTakeValue = isFlag || GetArgumentHint(args[i]) is not null;
+            var isValueNext = i + 1 < args.Count && !args[i + 1].StartsWith('-');
+            if (mayTakeValue && isValueNext && unmatched.Remove(args[i + 1]))
             {
                 i++; // Skip the flag's value, or the second word of "endpoint health".
             }
@@ -53,15 +54,25 @@ internal static class UsageErrors
 
     private static ConfigurationError CreateUnknownArgumentError(string argument, string previous)
     {
+        if (GetArgumentHint(argument) is { } hint)
+        {
+            return new(QuotedText.Quote(GetFlagName(argument)), null, $"unknown subcommand; {hint}");
+        }
+
+        if (previous.StartsWith('-'))
+        {
+            return new(previous.Split('=')[0], null, "unexpected argument after the value; quote values that contain spaces");
+        }
+
+        if (LooksLikeEndpoints(argument))
+        {
+            return new(QuotedText.Quote(argument), null, $"unexpected argument; did you mean --endpoints {argument}?");
+        }
+
         var known = CliCommand.All.Select(subcommand => subcommand.Name).ToList();
-        var (key, message) = GetArgumentHint(argument) is { } hint
-            ? (QuotedText.Quote(GetFlagName(argument)), $"unknown subcommand; {hint}")
-            : previous.StartsWith('-') ? (previous.Split('=')[0], "unexpected argument after the value; quote values that contain spaces")
-            : LooksLikeEndpoints(argument) ? (QuotedText.Quote(argument), $"unexpected argument; did you mean --endpoints {argument}?")
-            : NameSuggester.Suggest(argument, known) is { } nearest
-                ? (QuotedText.Quote(argument), $"unknown subcommand; did you mean {nearest}?")
-            : (QuotedText.Quote(argument), $"unknown subcommand; expected one of {string.Join(", ", known)}");
-        return new(key, null, message);
+        var nearest = NameSuggester.Suggest(argument, known);
+        var suggestion = nearest is null ? $"expected one of {string.Join(", ", known)}" : $"did you mean {nearest}?";
+        return new(QuotedText.Quote(argument), null, $"unknown subcommand; {suggestion}");
     }
 
     // Require a port or a scheme, because any other word may be a misspelled subcommand. Exclude user info, which may contain a password.

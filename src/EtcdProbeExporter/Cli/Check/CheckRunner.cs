@@ -31,7 +31,8 @@ internal static class CheckRunner
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var configuration = loaded.Configuration;
-        var (clusters, limits) = (new List<ClusterContext>(), new FleetLimits());
+        var clusters = new List<ClusterContext>();
+        var limits = new FleetLimits();
         foreach (var cluster in configuration.Clusters)
         {
             var (credentials, error) = ClusterCredentials.Load(cluster, NullLogger.Instance);
@@ -84,11 +85,19 @@ internal static class CheckRunner
         }
 
         var remoteStatus = await FetchExporterStatusAsync(loaded, environment, cancellationToken);
-        await environment.Output.WriteAsync(configuration.Check.Output == CheckOutput.Json
-            ? $"{new StatusDocument(reports, FindIncident, remoteStatus is null ? null : configuration.Check.Exporter)}\n"
-            : string.Join('\n', reports.Zip(configuration.Clusters, (report, cluster) =>
+        if (configuration.Check.Output == CheckOutput.Json)
+        {
+            var exporter = remoteStatus is null ? null : configuration.Check.Exporter;
+            await environment.Output.WriteAsync($"{new StatusDocument(reports, FindIncident, exporter)}\n");
+        }
+        else
+        {
+            var tables = reports.Zip(configuration.Clusters, (report, cluster) =>
                 StatusTextFormatter.Format(
-                    report, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(report), cluster))));
+                    report, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(report), cluster));
+            await environment.Output.WriteAsync(string.Join('\n', tables));
+        }
+
         return checks.Any(check => check.HashError is not null) ? ExitCode.Failure : GetExitCode(reports, configuration.Check.FailOn);
 
         OpenIncidentDocument? FindIncident(ClusterReport report) => remoteStatus?.FindCluster(report.State)?.Incident;
@@ -104,8 +113,12 @@ internal static class CheckRunner
     }
 
     // A client certificate's common name may identify an etcd user, so with only a certificate it is unknown whether auth is enabled.
-    private static bool? HasAuth(ClusterConfiguration cluster) =>
-        cluster.Auth is not null ? true : cluster.Tls.CertFile is not null ? null : false;
+    private static bool? HasAuth(ClusterConfiguration cluster) => cluster switch
+    {
+        { Auth: not null } => true,
+        { Tls.CertFile: not null } => null,
+        _ => false,
+    };
 
     /// <summary>
     /// Returns a failure code if any finding reaches the given level or, for an upgrade check, if any cluster is not ready.
@@ -175,8 +188,13 @@ internal static class CheckRunner
 
         (state, var hashCount) = await check.CompareHashesAsync(cancellationToken);
         var memberCount = state.View.Voters?.Count(voter => voter.IsResponding) ?? 0; // Learners do not serve HashKV.
-        return (state, hashCount >= memberCount && memberCount > 0 ? null
-            : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {hashCount} of {memberCount} members returned a data hash. "
-                + "When authentication is enabled, HashKV requires the root role");
+        if (memberCount > 0 && hashCount >= memberCount)
+        {
+            return (state, null);
+        }
+
+        var error = $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {hashCount} of {memberCount} members returned a data hash. "
+            + "When authentication is enabled, HashKV requires the root role";
+        return (state, error);
     }
 }

@@ -9,6 +9,10 @@ namespace EtcdProbeExporter.Cli.Check;
 /// <param name="prober">A prober that is not running.</param>
 internal sealed class ProbeRound(ClusterProber prober)
 {
+    // The tick number determines the endpoint that the cluster probe tries first.
+    private const long FirstTick = 0;
+    private const long SecondTick = 1;
+
     private static readonly TimeSpan MaxPrerequisiteWait = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Probes every endpoint and the cluster.</summary>
@@ -26,9 +30,10 @@ internal sealed class ProbeRound(ClusterProber prober)
         // The cluster probe is outdated if it overlapped an election and the endpoint probes have since succeeded on a retry. It is also
         // outdated if a slow login on one endpoint made the round so long that the successful writes no longer count.
         var snapshot = prober.GetSnapshot();
-        if (snapshot.IsWritable == true
+        var isClusterProbeOutdated = snapshot.IsWritable == true
             ? prober.FailoverProbes.Any(o => o is { IsSupported: true, State.Last.Succeeded: false })
-            : snapshot.GetLastResult(ProbeOperation.Put) is { Succeeded: true })
+            : snapshot.GetLastResult(ProbeOperation.Put) is { Succeeded: true };
+        if (isClusterProbeOutdated)
         {
             await ProbeClusterAsync(cancellationToken);
         }
@@ -75,17 +80,17 @@ internal sealed class ProbeRound(ClusterProber prober)
             // Without the member's metrics, only a read that no commit delays can show the network latency. See NetworkBaseline.
             if (prober.Cluster.MemberMetrics.Get(endpoint.Endpoint.Address.Label).Summary is null)
             {
-                await endpoint.Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(0, cancellationToken);
+                await endpoint.Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(FirstTick, cancellationToken);
             }
 
-            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
         }
     }
 
     private static Task ProbeStatusAsync(EndpointProber endpoint, CancellationToken cancellationToken)
     {
         endpoint.Endpoint.Expiry.Disable();
-        return endpoint.Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(0, cancellationToken);
+        return endpoint.Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(FirstTick, cancellationToken);
     }
 
     /// <summary>
@@ -99,12 +104,12 @@ internal sealed class ProbeRound(ClusterProber prober)
         var dataProbes = endpoint.Probes.RemoveAll(o => o.Operation == ProbeOperation.Status);
         Task[] others =
             [endpoint.Endpoint.MemberList.PollAsync(cancellationToken), endpoint.DetectGatewayAsync(cancellationToken), statusTask];
-        await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
+        await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)), .. others]);
 
         // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
         if (dataProbes.Any(o => o.State.Last?.Failure is FailureReason.NoLeader or FailureReason.LeaderChanged))
         {
-            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
             return;
         }
 
@@ -115,7 +120,7 @@ internal sealed class ProbeRound(ClusterProber prober)
         foreach (var probe in endpoint.Probes.Where(o => o.State.Last is { Succeeded: true }
             || (isLoggedIn && o.State.Last?.Failure == FailureReason.Unauthenticated)))
         {
-            await probe.ProbeNowAsync(0, cancellationToken);
+            await probe.ProbeNowAsync(FirstTick, cancellationToken);
         }
 
         await optionalTask;
@@ -149,10 +154,10 @@ internal sealed class ProbeRound(ClusterProber prober)
     private async Task ProbeClusterAsync(CancellationToken cancellationToken)
     {
         prober.FailoverExpiry.Disable();
-        await Task.WhenAll(prober.FailoverProbes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        await Task.WhenAll(prober.FailoverProbes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
         foreach (var probe in prober.FailoverProbes.Where(o => o.State.Last is { Succeeded: true }))
         {
-            await probe.ProbeNowAsync(1, cancellationToken);
+            await probe.ProbeNowAsync(SecondTick, cancellationToken);
         }
     }
 }

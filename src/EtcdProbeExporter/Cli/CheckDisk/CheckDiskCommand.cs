@@ -80,11 +80,13 @@ internal sealed class CheckDiskCommand() : CliCommand("check-disk", Output)
             return context.Fail($"{QuotedText.QuoteIfNeeded(directory)}: write failed: {e.Message}");
         }
 
-        async Task<T> WaitAsync<T>(Task<T> operation) =>
-            await ProgressIndicator.ShowAsync(operation, () => DiskReportFormatter.FormatProgress(
-                benchmark.Progress, benchmark.WriteCount, benchmark.PendingDuration), environment, IsHung)
-                ? await operation
-                : throw new TimeoutException();
+        async Task<T> WaitAsync<T>(Task<T> operation)
+        {
+            var isCompleted = await ProgressIndicator.ShowAsync(operation, FormatProgress, environment, IsHung);
+            return isCompleted ? await operation : throw new TimeoutException();
+        }
+
+        string FormatProgress() => DiskReportFormatter.FormatProgress(benchmark.Progress, benchmark.WriteCount, benchmark.PendingDuration);
 
         bool IsHung() => benchmark.PendingDuration >= (cancellationToken.IsCancellationRequested ? ShutdownTimeout : HangTimeout);
     }

@@ -25,16 +25,17 @@ internal static class DiskReportFormatter
     /// <summary>Formats the result as a summary sentence followed by the measurements.</summary>
     public static string FormatText(string directory, DiskAssessment assessment, DiskMeasurement measurement, int width)
     {
-        var (name, p99) = (QuotedText.QuoteIfNeeded(directory), DisplayFormat.FormatLatency(assessment.P99));
+        var name = QuotedText.QuoteIfNeeded(directory);
+        var p99 = DisplayFormat.FormatLatency(assessment.P99);
         var limit = $"etcd recommends less than {DisplayFormat.FormatLatency(LatencyLimits.RecommendedFsync)}";
+        var summary = assessment.IsFastEnough
+            ? $"The disk that holds {name} is fast enough for etcd: p99 fdatasync latency is {p99} ({limit})."
+            : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). "
+                + "Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
+                + "Otherwise, move etcd to a local SSD.";
         var space = measurement.Space;
-        return Wrap(
-            assessment.IsFastEnough
-                ? $"The disk that holds {name} is fast enough for etcd: p99 fdatasync latency is {p99} ({limit})."
-                : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). "
-                    + "Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
-                    + "Otherwise, move etcd to a local SSD.",
-            width) + $"""
+        var inodesLine = space.Inodes is var (free, all) ? $"inodes  {free} of {all} free\n" : "";
+        return Wrap(summary, width) + $"""
 
             p50     {DisplayFormat.FormatLatency(assessment.Median)}
             p99     {p99}
@@ -42,7 +43,7 @@ internal static class DiskReportFormatter
             writes  {measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds:0} per second (sequential)
             space   {DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free
 
-            """ + (space.Inodes is var (free, all) ? $"inodes  {free} of {all} free\n" : "");
+            """ + inodesLine;
     }
 
     /// <summary>Formats the message that replaces the result if a write hangs.</summary>

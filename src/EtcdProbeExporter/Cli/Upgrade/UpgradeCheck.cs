@@ -114,14 +114,31 @@ internal static class UpgradeCheck
     }
 
     /// <summary>Reports the preparation that a new minor version requires when upgrading from the previous one.</summary>
-    private static IEnumerable<UpgradeAdvice> CheckNewMinorVersion(UpgradeStep step, bool? hasAuth) =>
-        from note in step.IsNewMinor
-            ? EtcdReleaseNotes.Find(step.ReleaseToInstall, ReleaseNoteKind.StartupFailure, ReleaseNoteKind.BreakingChange) : []
-        let isCertain = !note.RequiresAuth || hasAuth == true
-        where (isCertain || hasAuth is null) && (note.Kind == ReleaseNoteKind.BreakingChange || note.FixedIn is null)
-        let releases = note.To is null ? $"{step.To}" : $"{note.From} to {note.To}"
-        select new UpgradeAdvice(
-            note.Kind == ReleaseNoteKind.StartupFailure && isCertain, $"etcd {releases}: {note.Description}", note.Source);
+    private static IEnumerable<UpgradeAdvice> CheckNewMinorVersion(UpgradeStep step, bool? hasAuth)
+    {
+        if (!step.IsNewMinor)
+        {
+            yield break;
+        }
+
+        foreach (var note in EtcdReleaseNotes.Find(step.ReleaseToInstall, ReleaseNoteKind.StartupFailure, ReleaseNoteKind.BreakingChange))
+        {
+            var isStartupFailure = note.Kind == ReleaseNoteKind.StartupFailure;
+            if (isStartupFailure && note.FixedIn is not null)
+            {
+                continue; // CheckRequestedRelease reports it.
+            }
+
+            if (note.RequiresAuth && hasAuth == false)
+            {
+                continue;
+            }
+
+            var isCertain = !note.RequiresAuth || hasAuth == true;
+            var releases = note.To is null ? $"{step.To}" : $"{note.From} to {note.To}";
+            yield return new UpgradeAdvice(IsBlocker: isStartupFailure && isCertain, $"etcd {releases}: {note.Description}", note.Source);
+        }
+    }
 
     private static UpgradeAdvice DescribeReleaseNotesAge(UpgradeStep step, DateTimeOffset now)
     {

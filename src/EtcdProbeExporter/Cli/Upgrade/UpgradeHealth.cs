@@ -27,9 +27,12 @@ internal static class UpgradeHealth
             .. CheckVersions(state, running),
             .. CheckDatabaseSize(running, diagnosis.Thresholds),
         ];
-        return advice.Exists(item => item.IsBlocker) || diagnosis.Findings.FirstOrDefault(BlocksUpgrade) is not { } worst
-            ? advice
-            : advice.Prepend(UpgradeAdvice.Blocker($"the cluster is unhealthy ({worst.Text}). Fix that first"));
+        if (!advice.Exists(item => item.IsBlocker) && diagnosis.Findings.FirstOrDefault(BlocksUpgrade) is { } worst)
+        {
+            return advice.Prepend(UpgradeAdvice.Blocker($"the cluster is unhealthy ({worst.Text}). Fix that first"));
+        }
+
+        return advice;
     }
 
     private static bool BlocksUpgrade(Finding finding) => finding.IsFault || finding.Level == Severity.Critical;
@@ -49,7 +52,8 @@ internal static class UpgradeHealth
                                group DisplayFormat.FormatEndpoint(endpoint.Probes, state.View) by endpoint.State;
         foreach (var unhealthy in unhealthyByState)
         {
-            var (subject, pronoun) = (FormatSubject([.. unhealthy]), GetPronoun(unhealthy.Count()));
+            var subject = FormatSubject([.. unhealthy]);
+            var pronoun = GetPronoun(unhealthy.Count());
             yield return UpgradeAdvice.Blocker(unhealthy.Key switch
             {
                 EndpointState.Foreign => $"{subject} in another cluster. Specify the endpoints of one cluster only",
@@ -111,11 +115,12 @@ internal static class UpgradeHealth
         if (learners.Count > 0)
         {
             var isAtRisk = step.IsNewMinor && step.To == new Version(3, 6);
+            var role = learners.Count == 1 ? "a learner" : "learners";
+            var trigger = learners.Count == 1 ? "a second learner" : "two learners";
+            var risk = isAtRisk ? $", and 3.6 may fail to start with {trigger}" : "";
             yield return new UpgradeAdvice(
-                isAtRisk,
-                $"{FormatSubject(learners)} still {(learners.Count == 1 ? "a learner" : "learners")}"
-                + (isAtRisk ? $", and 3.6 may fail to start with {(learners.Count == 1 ? "a second learner" : "two learners")}" : "")
-                + $". Promote or remove {GetPronoun(learners.Count)} first");
+                IsBlocker: isAtRisk,
+                $"{FormatSubject(learners)} still {role}{risk}. Promote or remove {GetPronoun(learners.Count)} first");
         }
     }
 
@@ -172,7 +177,7 @@ internal static class UpgradeHealth
     }
 
     private static double GetQuotaUsage(RunningRelease member) =>
-        member.Quota is > 0 and var quota ? (double)member.Status.DbSize / quota : 0;
+        member.Quota is { } quota && quota > 0 ? (double)member.Status.DbSize / quota : 0;
 
     private static string JoinNames(IEnumerable<RunningRelease> members) => DisplayFormat.JoinNames([.. members.Select(m => m.Name)]);
 
