@@ -20,12 +20,22 @@ internal static class TextWrapper
     /// <summary>Wraps a sequence of words. A word is never split, even if it contains spaces.</summary>
     public static string Wrap(IEnumerable<string> words, int startColumn, string indent, int width)
     {
-        var (text, column) = (new StringBuilder(), startColumn);
+        var text = new StringBuilder();
+        var column = startColumn;
         foreach (var (index, word) in words.Index())
         {
-            var fits = index == 0 || column + word.Length <= width;
-            text.Append(index == 0 ? "" : fits ? " " : $"\n{indent}").Append(word);
-            column = (fits ? column : indent.Length) + word.Length + 1;
+            if (index > 0 && column + word.Length > width)
+            {
+                text.Append('\n').Append(indent);
+                column = indent.Length;
+            }
+            else if (index > 0)
+            {
+                text.Append(' ');
+            }
+
+            text.Append(word);
+            column += word.Length + 1;
         }
 
         return text.Append('\n').ToString();

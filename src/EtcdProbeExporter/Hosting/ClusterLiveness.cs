@@ -30,9 +30,18 @@ internal sealed class ClusterLiveness(ProbeConfiguration probe)
     public bool IsEvaluating { get; private set; }
 
     /// <summary>Describes what has stopped, or is null if the cluster is probed and evaluated.</summary>
-    public string? Error => _hasEvaluationStopped ? "no evaluation has completed for over a minute"
-        : _hasProbingStopped ? "probes are overdue by more than a minute"
-        : null;
+    public string? Error
+    {
+        get
+        {
+            if (_hasEvaluationStopped)
+            {
+                return "no evaluation has completed for over a minute";
+            }
+
+            return _hasProbingStopped ? "probes are overdue by more than a minute" : null;
+        }
+    }
 
     /// <inheritdoc cref="IProbeObserver.OnProbeEvent"/>
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
@@ -53,7 +62,8 @@ internal sealed class ClusterLiveness(ProbeConfiguration probe)
     /// <param name="toleratesExceptions">Whether an evaluation that throws counts as progress.</param>
     public bool Update(ClusterState latest, TimeSpan elapsed, bool toleratesExceptions)
     {
-        var (hasSucceeded, hasThrown) = (_evaluatedAt != latest.Probes.TakenAt, Interlocked.Exchange(ref _hasThrown, false));
+        var hasSucceeded = _evaluatedAt != latest.Probes.TakenAt;
+        var hasThrown = Interlocked.Exchange(ref _hasThrown, false);
         var hasEvaluated = hasSucceeded || (hasThrown && toleratesExceptions);
         IsEvaluating = !hasThrown && (hasSucceeded || IsEvaluating);
         var hasTicked = Interlocked.Exchange(ref _hasTicked, false);

@@ -63,8 +63,23 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     /// <summary>
     /// The latest report. After an internal error, or if evaluations have stopped, it reports an error instead of earlier results.
     /// </summary>
-    public ClusterReport Latest => Liveness.HasEvaluationStopped ? CreateEvaluationErrorReport()
-        : _predecessor?.Latest ?? (Monitor.Prober.HasExpired(_latest!.State.Probes) ? CreateEvaluationErrorReport() : _latest);
+    public ClusterReport Latest
+    {
+        get
+        {
+            if (Liveness.HasEvaluationStopped)
+            {
+                return CreateEvaluationErrorReport();
+            }
+
+            if (_predecessor?.Latest is { } predecessorReport)
+            {
+                return predecessorReport;
+            }
+
+            return Monitor.Prober.HasExpired(_latest!.State.Probes) ? CreateEvaluationErrorReport() : _latest;
+        }
+    }
 
     /// <summary>The prober whose results <see cref="Latest"/> reports.</summary>
     public ClusterProber ActiveProber => _predecessor?.ActiveProber ?? Monitor.Prober;

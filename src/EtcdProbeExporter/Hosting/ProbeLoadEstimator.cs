@@ -28,24 +28,37 @@ internal static class ProbeLoadEstimator
         Math.Max(GetRoundsPerSecond(clusters) / (RoundsPerSecondPerCpu * cpuCount), (double)CountEndpoints(clusters) / MaxEndpoints);
 
     /// <summary>Returns a warning if the load exceeds the capacity, or null otherwise.</summary>
-    public static string? GetOverloadWarning(IReadOnlyList<ClusterConfiguration> clusters, int cpuCount) =>
-        GetLoadRatio(clusters, cpuCount) <= 1 ? null
-        : $"{CountEndpoints(clusters)} endpoints require {GetRoundsPerSecond(clusters):0} probe rounds per second. "
-            + $"One exporter supports up to {MaxEndpoints} endpoints and, with {cpuCount} {(cpuCount == 1 ? "CPU" : "CPUs")}, {RoundsPerSecondPerCpu * cpuCount} probe rounds per second. "
-            + "Spread the clusters over more shards with --shard and --total-shards, or increase --probe.interval"
-            + (clusters.Any(cluster => cluster.Probe.Interval < GetMinInterval(clusters))
-                ? $". Until then, the probe interval is raised to at least {GetMinInterval(clusters).TotalSeconds}s"
-                : "");
+    public static string? GetOverloadWarning(IReadOnlyList<ClusterConfiguration> clusters, int cpuCount)
+    {
+        if (GetLoadRatio(clusters, cpuCount) <= 1)
+        {
+            return null;
+        }
+
+        var cpus = cpuCount == 1 ? "CPU" : "CPUs";
+        var warning = $"{CountEndpoints(clusters)} endpoints require {GetRoundsPerSecond(clusters):0} probe rounds per second. "
+            + $"One exporter supports up to {MaxEndpoints} endpoints and, with {cpuCount} {cpus}, {RoundsPerSecondPerCpu * cpuCount} probe rounds per second. "
+            + "Spread the clusters over more shards with --shard and --total-shards, or increase --probe.interval";
+        var minInterval = GetMinInterval(clusters);
+        return clusters.Any(cluster => cluster.Probe.Interval < minInterval)
+            ? $"{warning}. Until then, the probe interval is raised to at least {minInterval.TotalSeconds}s"
+            : warning;
+    }
 
     /// <summary>Returns the probe configuration, with the interval raised if the exporter could not sustain it.</summary>
-    public static ProbeConfiguration LimitProbeRate(ProbeConfiguration options, IReadOnlyList<ClusterConfiguration> clusters) =>
-        GetMinInterval(clusters) is var minInterval && options.Interval < minInterval ? options with { Interval = minInterval } : options;
+    public static ProbeConfiguration LimitProbeRate(ProbeConfiguration options, IReadOnlyList<ClusterConfiguration> clusters)
+    {
+        var minInterval = GetMinInterval(clusters);
+        return options.Interval < minInterval ? options with { Interval = minInterval } : options;
+    }
 
     // The interval is rounded up to whole seconds. A change restarts the probes of all clusters, so it must not change with every added
     // endpoint.
-    private static TimeSpan GetMinInterval(IReadOnlyList<ClusterConfiguration> clusters) =>
-        CountEndpoints(clusters) is > 2 * MaxEndpoints and var endpoints
-            ? TimeSpan.FromSeconds(Math.Ceiling(endpoints / OverloadRoundsPerSecond)) : TimeSpan.Zero;
+    private static TimeSpan GetMinInterval(IReadOnlyList<ClusterConfiguration> clusters)
+    {
+        var endpoints = CountEndpoints(clusters);
+        return endpoints > 2 * MaxEndpoints ? TimeSpan.FromSeconds(Math.Ceiling(endpoints / OverloadRoundsPerSecond)) : TimeSpan.Zero;
+    }
 
     private static int CountEndpoints(IReadOnlyList<ClusterConfiguration> clusters) => clusters.Sum(cluster => cluster.Endpoints.Count);
 

@@ -32,7 +32,14 @@ internal static class LogLineFormatter
         };
         foreach (var (name, value) in state as IEnumerable<KeyValuePair<string, object?>> ?? [])
         {
-            if (name != "{OriginalFormat}" && ToFieldKey(name) is not ("ts" or "err" or StackKey) and var key)
+            if (name == "{OriginalFormat}")
+            {
+                continue;
+            }
+
+            var key = ToFieldKey(name);
+            var isReserved = key is "ts" or "err" or StackKey;
+            if (!isReserved)
             {
                 fields.TryAdd(key, value);
             }
@@ -87,9 +94,15 @@ internal static class LogLineFormatter
 
     private static string FormatTruncated(KeyValuePair<string, object?> field)
     {
-        var (text, maxLength) = (FormatValue(field.Value), field.Key == StackKey ? MaxStackLength : MaxValueLength);
-        var end = text.Length <= maxLength ? text.Length : char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength;
-        return end == text.Length ? text : $"{text[..end]}…({text.Length - end} more)";
+        var text = FormatValue(field.Value);
+        var maxLength = field.Key == StackKey ? MaxStackLength : MaxValueLength;
+        if (text.Length <= maxLength)
+        {
+            return text;
+        }
+
+        var end = char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength; // Do not split a surrogate pair.
+        return $"{text[..end]}…({text.Length - end} more)";
     }
 
     private static string QuoteIfNeeded(string value) =>
@@ -116,9 +129,17 @@ internal static class LogLineFormatter
     private static string ToFieldKey(string parameterName)
     {
         var name = JsonNamingPolicy.SnakeCaseLower.ConvertName(parameterName);
-        return name.Length > 0 && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '-')
-            ? name
-            : string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_')) is { Length: > 0 } cleaned ? cleaned : "_";
+        if (name.Length == 0)
+        {
+            return "_";
+        }
+
+        if (name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '-'))
+        {
+            return name;
+        }
+
+        return string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
     }
 
     private static string GetLevelName(LogLevel level) => level switch

@@ -35,7 +35,8 @@ internal static class FileGlob
         var options = StrictOptions;
         foreach (var segment in segments.SkipLast(1))
         {
-            var (parents, parentOptions) = (directories, options);
+            var parents = directories;
+            var parentOptions = options; // The queries below run later, when options may have changed.
             if (segment.IndexOfAny(Wildcards) >= 0)
             {
                 directories = parents.SelectMany(directory => Directory.EnumerateDirectories(directory, segment, parentOptions));

@@ -32,7 +32,8 @@ internal sealed class RotatingFile
     /// <param name="maxTotalSize">The maximum combined size of the file and its rotated copy, in bytes.</param>
     public RotatingFile(string path, long maxTotalSize)
     {
-        (_path, _maxFileSize) = (path, maxTotalSize / 2);
+        _path = path;
+        _maxFileSize = maxTotalSize / 2;
         try
         {
             Open(path).Dispose();
@@ -211,7 +212,7 @@ internal sealed class RotatingFile
         const short WriteLock = 1;
         if (OperatingSystem.IsLinux() && nint.Size == 8)
         {
-            _ = Fcntl(file, LockAndWaitCommand, new FileLock(WriteLock, 0, 0, 0, 0));
+            _ = Fcntl(file, LockAndWaitCommand, new FileLock(WriteLock, Whence: 0, Start: 0, Length: 0, ProcessId: 0));
         }
     }
 

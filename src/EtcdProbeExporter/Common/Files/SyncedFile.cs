@@ -26,7 +26,9 @@ internal sealed class SyncedFile : IDisposable
 
     private SyncedFile(string path, long size, TimeProvider time)
     {
-        (_path, _size, _time) = (path, size, time);
+        _path = path;
+        _size = size;
+        _time = time;
         File.Delete(path); // A killed process may have left the file behind.
         _file = File.OpenHandle(
             path, FileMode.CreateNew, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete, preallocationSize: size);
@@ -52,11 +54,7 @@ internal sealed class SyncedFile : IDisposable
     {
         try
         {
-            var error = File.Exists(directory) ? "not a directory"
-                : !Directory.Exists(directory) ? "no such directory"
-                : IsReservedForEtcd(directory)
-                    ? "the directory is reserved for etcd; use the data directory above member/ or another on the same disk"
-                : ValidateDrive(new DriveInfo(directory));
+            var error = ValidateDirectory(directory);
             return error is null ? (new SyncedFile(Path.Combine(directory, name), size, time), null) : (null, error);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -89,6 +87,26 @@ internal sealed class SyncedFile : IDisposable
         {
             // The disk has failed, which the preceding write already reported. The next Open replaces the leftover file.
         }
+    }
+
+    private static string? ValidateDirectory(string directory)
+    {
+        if (File.Exists(directory))
+        {
+            return "not a directory";
+        }
+
+        if (!Directory.Exists(directory))
+        {
+            return "no such directory";
+        }
+
+        if (IsReservedForEtcd(directory))
+        {
+            return "the directory is reserved for etcd; use the data directory above member/ or another on the same disk";
+        }
+
+        return ValidateDrive(new DriveInfo(directory));
     }
 
     private static bool IsReservedForEtcd(string directory) =>
