@@ -176,8 +176,7 @@ internal sealed class ClusterHistory(
     {
         var state = diagnosis.State;
         var elapsed = _previous is null ? TimeSpan.Zero : now - _evaluatedAt;
-        var totalElapsed = _exporterDownSince is { } lastSeen ? state.TakenAt - lastSeen : _evaluatedAt > Instant.Origin
-            ? now - _evaluatedAt : elapsed;
+        var totalElapsed = GetTotalElapsed(state, now, elapsed);
         var events = new List<TimelineEvent>();
         var clockJump = _evaluatedAt > Instant.Origin && _exporterDownSince is null
             ? state.TakenAt - _takenAt - (now - _evaluatedAt)
@@ -210,9 +209,12 @@ internal sealed class ClusterHistory(
         }
 
         _observedSince ??= state.TakenAt;
-        events.AddRange(_previous is null ? TimelineEventFactory.FromInitialState(diagnosis, _tracker.Incident?.Faults ?? [])
-            : TimelineEventFactory.FromChanges(_previous, diagnosis));
-        var delta = new EvaluationDelta(events, elapsed, _tracker.IsOpen ? _writes : _recentWrites.Sum.Add(_writes))
+        var clusterEvents = _previous is null
+            ? TimelineEventFactory.FromInitialState(diagnosis, _tracker.Incident?.Faults ?? [])
+            : TimelineEventFactory.FromChanges(_previous, diagnosis);
+        events.AddRange(clusterEvents);
+        var writes = _tracker.IsOpen ? _writes : _recentWrites.Sum.Add(_writes);
+        var delta = new EvaluationDelta(events, elapsed, writes)
         {
             EarlierEvents = _events,
             TotalElapsed = totalElapsed.AtLeast(TimeSpan.Zero),
@@ -248,12 +250,27 @@ internal sealed class ClusterHistory(
         WriteIncidentIfDue(previousIncident, state.TakenAt, now);
     }
 
+    /// <summary>Returns the time since the previous evaluation, including any time in which the exporter was not probing.</summary>
+    private TimeSpan GetTotalElapsed(ClusterState state, Instant now, TimeSpan elapsed)
+    {
+        if (_exporterDownSince is { } lastSeen)
+        {
+            return state.TakenAt - lastSeen;
+        }
+
+        return _evaluatedAt > Instant.Origin ? now - _evaluatedAt : elapsed;
+    }
+
     private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, Instant now)
     {
         var incident = _tracker.Incident;
-        if (incident is not null && !ReferenceEquals(incident, previousIncident)
-            && (incident.Ended is not null || incident.Faults.Count != previousIncident?.Faults.Count
-                || now - _writtenAt >= GetWriteInterval(incident.Duration)))
+        if (incident is null || ReferenceEquals(incident, previousIncident))
+        {
+            return;
+        }
+
+        var hasNewFaults = previousIncident is null || incident.Faults.Count != previousIncident.Faults.Count;
+        if (incident.Ended is not null || hasNewFaults || now - _writtenAt >= GetWriteInterval(incident.Duration))
         {
             WriteIncident(at, now);
         }

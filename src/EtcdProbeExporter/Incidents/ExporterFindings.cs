@@ -23,11 +23,16 @@ internal sealed class ExporterFindings(Journal? journal = null, DiskProbe? disk 
     }
 
     /// <summary>Returns a finding for a failed reload, or null. It is only a note, because etcd is unaffected.</summary>
-    private Finding? GetReloadFinding() => _reloadErrors is { Count: > 0 } errors
-        ? Finding.CreatePendingNote(
-            AlertCatalog.ConfigRefused,
-            null,
-            $"config reload failed, so the previous configuration remains in effect: {errors[0]}"
-                + (errors.Count > 1 ? $" (and {errors.Count - 1} more, see the log output)" : ""))
-        : null;
+    private Finding? GetReloadFinding()
+    {
+        var errors = _reloadErrors;
+        if (errors.Count == 0)
+        {
+            return null;
+        }
+
+        var more = errors.Count > 1 ? $" (and {errors.Count - 1} more, see the log output)" : "";
+        return Finding.CreatePendingNote(
+            AlertCatalog.ConfigRefused, null, $"config reload failed, so the previous configuration remains in effect: {errors[0]}{more}");
+    }
 }

@@ -43,12 +43,16 @@ internal sealed record FaultEvidence
     {
         var threshold = Math.Min(HoldSeconds, Candidates.Max(c => c.Seconds) * HoldRatio);
         var eligible = Candidates.Where(c => c.Seconds >= threshold).Reverse(); // The most recent candidate wins a tie.
-        return eligible.GroupBy(c => c.Latest.State)
+        var bestState = eligible.GroupBy(c => c.Latest.State)
             .OrderBy(state => state.Min(c => c.Cause.Specificity))
             .ThenByDescending(state => Candidates.Where(c => c.Latest.State == state.Key).Sum(c => c.Seconds))
-            .First()
-            .OrderByDescending(c => c.Cause.IsDetermined).ThenBy(c => c.Cause.Specificity).ThenByDescending(c => c.Seconds)
-            .First().Typical;
+            .First();
+        var bestCause = bestState
+            .OrderByDescending(c => c.Cause.IsDetermined)
+            .ThenBy(c => c.Cause.Specificity)
+            .ThenByDescending(c => c.Seconds)
+            .First();
+        return bestCause.Typical;
     }
 
     /// <param name="Latest">The most recent description.</param>

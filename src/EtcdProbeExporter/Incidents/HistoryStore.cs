@@ -106,8 +106,10 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, E
         if (_restored is { } restored && restored.GetLastSeen(name, journal!.Writer) is { } lastSeen)
         {
             history.Restore(
-                [.. restored.Events.Where(e => e.Cluster == name)], [.. restored.Incidents.Where(i => i.Cluster == name)], lastSeen,
-                restored.Events.Count > 0 ? restored.Events[0].At : null);
+                [.. restored.Events.Where(e => e.Cluster == name)],
+                [.. restored.Incidents.Where(i => i.Cluster == name)],
+                lastSeen,
+                firstSeen: restored.Events.Count > 0 ? restored.Events[0].At : null);
         }
 
         return history;

@@ -21,14 +21,21 @@ internal static class IncidentCause
         .OrderByDescending(fault => fault.Until is null)
         .ThenByDescending(fault => fault.Definition.IsConclusive)
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Consequence)
-        .ThenByDescending(fault => fault.TimeAsCause.SevereSeconds is >= FaultEvidence.HoldSeconds and var seconds ? seconds : 0)
+        .ThenByDescending(GetHeldSevereSeconds)
         .ThenByDescending(fault => fault.TimeAsCause.Seconds)
         .ThenByDescending(fault => fault.IsCause)
-        .ThenByDescending(fault => fault.Seconds >= Math.Min(FaultEvidence.HoldSeconds, faults.Max(other => other.Seconds) / 10))
+        .ThenByDescending(fault => IsLongEnough(fault, faults))
         .ThenBy(fault => fault.Definition.Specificity)
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Specific ? fault.Since : default)
         .ThenByDescending(fault => fault.Seconds)
         .First();
+
+    private static double GetHeldSevereSeconds(Fault fault) =>
+        fault.TimeAsCause.SevereSeconds >= FaultEvidence.HoldSeconds ? fault.TimeAsCause.SevereSeconds : 0;
+
+    /// <summary>Whether the fault lasted for the hold time, or for a tenth of the time of the longest fault.</summary>
+    private static bool IsLongEnough(Fault fault, IReadOnlyList<Fault> faults) =>
+        fault.Seconds >= Math.Min(FaultEvidence.HoldSeconds, faults.Max(other => other.Seconds) / 10);
 }
 
 /// <summary>The time for which a fault ranked first, and the part of it in which that was more than a warning about slowness.</summary>

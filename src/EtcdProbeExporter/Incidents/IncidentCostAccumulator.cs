@@ -8,8 +8,15 @@ namespace EtcdProbeExporter.Incidents;
 /// <summary>The number of failed probe writes in a period, and the latency of the slowest acknowledged write.</summary>
 internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 {
-    public WriteTally Add(ProbeResult put) =>
-        Add(put.Succeeded ? new WriteTally(0, put.IsThrottled ? null : put.Duration) : new WriteTally(1, null));
+    public WriteTally Add(ProbeResult put)
+    {
+        if (!put.Succeeded)
+        {
+            return Add(new WriteTally(Failed: 1, Slowest: null));
+        }
+
+        return Add(new WriteTally(Failed: 0, Slowest: put.IsThrottled ? null : put.Duration));
+    }
 
     public WriteTally Add(WriteTally other) => new(
         Failed + other.Failed, Slowest is null || other.Slowest > Slowest ? other.Slowest : Slowest);
@@ -47,7 +54,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
             var label = endpoint.Label;
             var index = endpoints.FindIndex(e => e.Endpoint == label);
             var added = isFirst || HasJustStartedFailing(delta, label)
-                ? state.TakenAt - IncidentTracker.GetFirstSymptomTime(endpoint.Probes.Operations, null, state.Probes)
+                ? state.TakenAt - IncidentTracker.GetFirstSymptomTime(endpoint.Probes.Operations, endpointState: null, state.Probes)
                 : delta.Elapsed;
             var seconds = (index < 0 ? 0 : endpoints[index].NotWritableSeconds) + added.TotalSeconds;
             var name = DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View);
@@ -71,9 +78,11 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
     }
 
     /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
-    private static bool HasJustStartedFailing(EvaluationDelta delta, string endpoint) => delta.Events.Any(
-        e => e.Kind == EventKind.State && e.Endpoint == endpoint
-            && !(EnumLabels.Find<EndpointState>(e.Before) is { } before && EndpointStateTraits.Get(before).FailsWrites));
+    private static bool HasJustStartedFailing(EvaluationDelta delta, string endpoint) =>
+        delta.Events.Any(e => e.Kind == EventKind.State && e.Endpoint == endpoint && !FailsWrites(e.Before));
+
+    private static bool FailsWrites(string? stateLabel) =>
+        EnumLabels.Find<EndpointState>(stateLabel) is { } state && EndpointStateTraits.Get(state).FailsWrites;
 
     /// <summary>
     /// Returns the total time without writes. Once the cluster probe's put has failed, the outage is measured from the last acknowledged
@@ -91,7 +100,8 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         var puts = probes.Endpoints.SelectMany(e => e.Operations).Concat(probes.Operations)
             .Where(o => o.Operation == ProbeOperation.Put).ToList();
         var acknowledged = puts.Select(o => o.LastSuccessAtUtc).OfType<DateTimeOffset>().Where(at => at <= state.TakenAt).ToList();
-        var (latest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
+        var latest = acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue;
+        var seconds = Cost.NotWritableSeconds ?? 0;
         var put = probes.GetClusterFailure(ProbeOperation.Put);
         var isFailing = !writable || (put is { Succeeded: false } failed && probes.GetEndTimeUtc(failed) > latest);
         if (LastAcknowledgedAt is { } last)
@@ -105,7 +115,8 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         }
 
         var outageSince = state.TakenAt - latest <= IncidentTracker.MaxLookback
-            ? latest : IncidentTracker.GetFirstSymptomTime(puts, null, probes);
+            ? latest
+            : IncidentTracker.GetFirstSymptomTime(puts, endpointState: null, probes);
         return isFailing ? (seconds + (state.TakenAt - outageSince).TotalSeconds, latest) : (seconds, null);
     }
 }

@@ -26,12 +26,9 @@ internal static class IncidentHeadline
     private static string Format(Incident incident, Func<double, string> lasting)
     {
         var isOngoing = HasOngoingFault(incident);
-        var cause = incident.Cause;
-        var subject = cause.Endpoint is null ? "The cluster" : DisplayFormat.FormatSubject(GetSubject(cause), incident.Cluster);
         string[] sentences =
         [
-            isOngoing && cause.Definition.IsDegradation ? cause.Text // It names the member and quotes the figures.
-                : $"{subject} {GetPredicate(cause, isOngoing)}",
+            DescribeCause(incident, isOngoing),
             .. DescribeOtherFaults(incident, isOngoing),
             .. DescribeImpact(incident, isOngoing, lasting),
             .. isOngoing ? DescribeRecoveries(incident) : [],
@@ -46,6 +43,18 @@ internal static class IncidentHeadline
     public static string GetSubject(Fault fault) =>
         fault.Member.Length > 0 ? fault.Member : fault.Endpoint ?? "the cluster";
 
+    private static string DescribeCause(Incident incident, bool isOngoing)
+    {
+        var cause = incident.Cause;
+        if (isOngoing && cause.Definition.IsDegradation)
+        {
+            return cause.Text; // It names the member and quotes the figures.
+        }
+
+        var subject = cause.Endpoint is null ? "The cluster" : DisplayFormat.FormatSubject(GetSubject(cause), incident.Cluster);
+        return $"{subject} {GetPredicate(cause, isOngoing)}";
+    }
+
     private static string GetPredicate(Fault fault, bool isOngoing) =>
         isOngoing ? fault.Definition.PresentTense : fault.Definition.PastTense;
 
@@ -55,16 +64,28 @@ internal static class IncidentHeadline
     private static IEnumerable<string> DescribeOtherFaults(Incident incident, bool isOngoing)
     {
         var cause = incident.Cause;
-        var others = GetSpecificEndpointFaults(incident).Where(f => f.Endpoint != cause.Endpoint && (!isOngoing || f.Until is null))
-            .ToLookup(f => f.Definition.Name == cause.Definition.Name);
-        var same = others[true].Select(GetSubject).Distinct().ToList();
-        var different = others[false].DistinctBy(GetSubject).Where(f => !same.Contains(GetSubject(f))).ToList();
-        var have = !isOngoing ? "had" : same.Count == 1 ? "has" : "have";
-        string[] sameProblem = same.Count == 0 ? []
-            : [$"{(same.Count <= MaxListedEndpoints ? DisplayFormat.JoinNames(same) : $"{same.Count} other endpoints")} {have} the same problem"];
-        return sameProblem.Concat(different.Count > MaxListedEndpoints
-            ? [$"{different.Count} other endpoints {(isOngoing ? "have" : "had")} other problems"]
-            : different.Select(f => $"{GetSubject(f)} {GetPredicate(f, isOngoing)}"));
+        var others = GetSpecificEndpointFaults(incident).Where(f => f.Endpoint != cause.Endpoint && (!isOngoing || f.Until is null));
+        var hasSameCause = others.ToLookup(f => f.Definition.Name == cause.Definition.Name);
+        var same = hasSameCause[true].Select(GetSubject).Distinct().ToList();
+        var different = hasSameCause[false].DistinctBy(GetSubject).Where(f => !same.Contains(GetSubject(f))).ToList();
+        var have = isOngoing ? "have" : "had";
+        if (same.Count > 0)
+        {
+            var subjects = same.Count <= MaxListedEndpoints ? DisplayFormat.JoinNames(same) : $"{same.Count} other endpoints";
+            var verb = isOngoing && same.Count == 1 ? "has" : have;
+            yield return $"{subjects} {verb} the same problem";
+        }
+
+        if (different.Count > MaxListedEndpoints)
+        {
+            yield return $"{different.Count} other endpoints {have} other problems";
+            yield break;
+        }
+
+        foreach (var fault in different)
+        {
+            yield return $"{GetSubject(fault)} {GetPredicate(fault, isOngoing)}";
+        }
     }
 
     /// <summary>Describes the endpoints that failed earlier and have recovered while others still fail.</summary>
@@ -74,9 +95,13 @@ internal static class IncidentHeadline
         var recovered = GetSpecificEndpointFaults(incident)
             .Where(f => f.Until is not null && !failing.Contains(GetSubject(f)) && !WasEndpointRemoved(f, incident))
             .DistinctBy(GetSubject).ToList();
-        return recovered.Count > MaxListedEndpoints ? [$"{recovered.Count} other endpoints failed earlier and have recovered"]
-            : recovered.Select(
-                f => $"{GetSubject(f)} {GetPredicate(f, isOngoing: false)} for {FormatSeconds(f.Seconds)} and has recovered");
+        if (recovered.Count > MaxListedEndpoints)
+        {
+            return [$"{recovered.Count} other endpoints failed earlier and have recovered"];
+        }
+
+        return recovered.Select(
+            f => $"{GetSubject(f)} {GetPredicate(f, isOngoing: false)} for {FormatSeconds(f.Seconds)} and has recovered");
     }
 
     /// <summary>Whether the fault ended because its endpoint is no longer probed.</summary>
@@ -86,23 +111,32 @@ internal static class IncidentHeadline
     /// <summary>A stall that was recorded before a degradation was diagnosed is most likely its symptom, and may not have ended.</summary>
     private static IEnumerable<Fault> GetSpecificEndpointFaults(Incident incident) =>
         incident.Faults.Where(f => f.Endpoint is not null && f.Definition.Specificity == Specificity.Specific
-            && !(incident.Cause.Definition.IsDegradation && f is { Until: not null, Definition.Symptom: not SymptomKind.None }));
+            && !IsSymptomOfDegradation(f, incident));
+
+    private static bool IsSymptomOfDegradation(Fault fault, Incident incident) =>
+        incident.Cause.Definition.IsDegradation && fault is { Until: not null, Definition.Symptom: not SymptomKind.None };
 
     /// <summary>Sentences that describe which writes failed and for how long.</summary>
     /// <param name="lasting">Formats a number of seconds as the end of a sentence, with a leading space.</param>
     private static string[] DescribeImpact(Incident incident, bool isOngoing, Func<double, string> lasting)
     {
-        var (cost, cause) = (incident.Cost, incident.Cause.Definition);
+        var cost = incident.Cost;
+        var cause = incident.Cause.Definition;
         var unknown = $"It is not known whether clients {(isOngoing ? "can" : "could")} write";
         if (cause.IsExporterSide && incident.Faults.Any(f => f.Definition.IsMisconfiguration && (!isOngoing || f.Until is null)))
         {
-            return cause.IsMisconfiguration ? [unknown]
-                : [$"The problem {(isOngoing ? "is" : "was")} likely the exporter's own user or configuration", unknown];
+            if (cause.IsMisconfiguration)
+            {
+                return [unknown];
+            }
+
+            return [$"The problem {(isOngoing ? "is" : "was")} likely the exporter's own user or configuration", unknown];
         }
 
         if (cost.NotWritableSeconds is not { } seconds)
         {
-            return cause.IsExporterSide ? [unknown] : [isOngoing ? "Writes are not probed" : "Writes were not probed"];
+            var notProbed = isOngoing ? "Writes are not probed" : "Writes were not probed";
+            return [cause.IsExporterSide ? unknown : notProbed];
         }
 
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
@@ -116,13 +150,21 @@ internal static class IncidentHeadline
 
         // An ongoing headline omits a failure of another member that is over. The report still has it.
         var isElsewhere = incident.Cause.Endpoint is { } blamed && worst?.Endpoint != blamed;
-        worst = isOngoing && !isWorstFailing && seconds == 0 && isElsewhere ? null : worst;
+        if (isOngoing && !isWorstFailing && seconds == 0 && isElsewhere)
+        {
+            worst = null;
+        }
+
         var writes = isExporterSide ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
             var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints{lasting(seconds)}";
-            return writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds
-                ? [failed] : [failed, DescribeEndpointOutage(incident, worst, isWorstFailing, lasting)];
+            if (writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds)
+            {
+                return [failed];
+            }
+
+            return [failed, DescribeEndpointOutage(incident, worst, isWorstFailing, lasting)];
         }
 
         if (writesStopped)
@@ -132,7 +174,8 @@ internal static class IncidentHeadline
 
         if (incident.Faults.Any(f => f.Definition.StopsWrites)) // No probe was sent during the outage.
         {
-            return worst is null ? ["Writes may have failed briefly"]
+            return worst is null
+                ? ["Writes may have failed briefly"]
                 : [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
         }
 
@@ -147,14 +190,35 @@ internal static class IncidentHeadline
             return [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting)];
         }
 
+        if (worst is null)
+        {
+            return [DescribeContinuedWrites(cost, cause, isOngoing)];
+        }
+
+        var writable = isOngoing ? "The cluster is still writable" : "The cluster remained writable";
+        return [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting), writable];
+    }
+
+    /// <summary>Describes the writes if there is no outage to report.</summary>
+    private static string DescribeContinuedWrites(IncidentCost cost, Cause cause, bool isOngoing)
+    {
+        if (!isOngoing)
+        {
+            return "Writes continued to succeed";
+        }
+
+        if (cost.Endpoints.Count > 0)
+        {
+            return "The cluster is still writable";
+        }
+
         // A slow cluster may be in the middle of a stall, so only what the probes have seen so far is certain.
-        var noFailure = !isOngoing ? "Writes continued to succeed"
-            : cost.Endpoints.Count > 0 ? "The cluster is still writable"
-            : !cause.IsDegradation && cause.Symptom is not (SymptomKind.Slowness or SymptomKind.Failure) ? "Writes still succeed"
-            : cost.WritesFailed == 0 ? "No probe write has failed" : "Some probe writes have failed";
-        return worst is null ? [noFailure]
-            : [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting), isOngoing
-                ? "The cluster is still writable" : "The cluster remained writable"];
+        if (cause.IsDegradation || cause.Symptom is SymptomKind.Slowness or SymptomKind.Failure)
+        {
+            return cost.WritesFailed == 0 ? "No probe write has failed" : "Some probe writes have failed";
+        }
+
+        return "Writes still succeed";
     }
 
     private static bool FailsWrites(string? stateLabel) =>
@@ -165,8 +229,9 @@ internal static class IncidentHeadline
         var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
         var onsets = incident.Timeline.Count(e =>
             e.Kind == EventKind.State && e.Endpoint == endpoint.Endpoint && FailsWrites(e.After) && !FailsWrites(e.Before));
-        var failed = (isOngoing ? "have failed" : "failed") + (onsets > 1 ? " intermittently" : "");
-        return $"Writes through {name} {failed}{lasting(endpoint.NotWritableSeconds)}";
+        var failed = isOngoing ? "have failed" : "failed";
+        var intermittently = onsets > 1 ? " intermittently" : "";
+        return $"Writes through {name} {failed}{intermittently}{lasting(endpoint.NotWritableSeconds)}";
     }
 
     private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));

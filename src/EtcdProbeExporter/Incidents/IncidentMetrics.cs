@@ -19,9 +19,7 @@ internal static class IncidentMetrics
                 + "The cause label is the state of the affected endpoint, or an alert name if that state is healthy "
                 + "or the incident affects the whole cluster.",
             ["cause", Label.Endpoint, "member_name"],
-            incident => incident?.Cause is { } cause
-                ? [cause.State is null or "healthy" ? cause.Alert : cause.State, cause.Endpoint ?? "", cause.Member]
-                : null);
+            incident => incident?.Cause is { } cause ? [GetCauseLabel(cause), cause.Endpoint ?? "", cause.Member] : null);
 
     private static readonly MetricTable<HistoryStore> Journal = new MetricTable<HistoryStore>()
         .Gauge(
@@ -35,4 +33,6 @@ internal static class IncidentMetrics
     public static void ObserveJournal(MetricsCollector metrics, HistoryStore history) => metrics.Observe(Journal, () => history);
 
     public static void Update(FeatureSeries series, ClusterReport report) => series.UpdateCluster(Cluster, report.Incident);
+
+    private static string GetCauseLabel(Fault cause) => cause.State is null or "healthy" ? cause.Alert : cause.State;
 }

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Changes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -61,7 +62,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     public Incident? PreviousIncident { get; init; }
 
     /// <summary>When the last fault cleared, and the age of the incident in seconds at that time. Null while there is a fault.</summary>
-    private (DateTimeOffset At, double Age)? Recovered { get; init; }
+    private Recovery? Recovered { get; init; }
 
     private TimeSpan HealthyDuration { get; init; }
 
@@ -81,7 +82,10 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         }
 
         var next = Advance(diagnosis, delta, faults);
-        next = IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt) ? next.Split(diagnosis.State.TakenAt) : next;
+        if (IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt))
+        {
+            next = next.Split(diagnosis.State.TakenAt);
+        }
 
         // The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime
         // say nothing about an incident that ended during it.
@@ -92,19 +96,28 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         MemberMetrics = WorstMetricsAccumulator.Update(incident, diagnosis.State),
         Thresholds = diagnosis.Thresholds.Overrides.Count > 0 ? diagnosis.Thresholds.Overrides : null,
-
-        // A summary without an earlier sample adds nothing to an existing one, as after a restart of the exporter.
-        WhatChanged = diagnosis.Changes is { } current && (current.Since is not null || incident.WhatChanged is null)
-            ? [.. (incident.WhatChanged ?? []).Where(old => old.Since != current.Since).Take(MaxChangeSummaries - 1), current]
-            : incident.WhatChanged,
+        WhatChanged = AddChangeSummary(incident.WhatChanged, diagnosis.Changes),
     };
+
+    private static IReadOnlyList<ChangeSummary>? AddChangeSummary(IReadOnlyList<ChangeSummary>? recorded, ChangeSummary? current)
+    {
+        // A summary without an earlier sample adds nothing to an existing one, as after a restart of the exporter.
+        if (current is null || (current.Since is null && recorded is not null))
+        {
+            return recorded;
+        }
+
+        var earlier = (recorded ?? []).Where(old => old.Since != current.Since).Take(MaxChangeSummaries - 1);
+        return [.. earlier, current];
+    }
 
     private IncidentTracker Advance(Diagnosis diagnosis, EvaluationDelta delta, List<Fault> faults)
     {
-        var (state, isFirst) = (diagnosis.State, !IsOpen);
+        var state = diagnosis.State;
+        var isFirst = !IsOpen;
         var previous = isFirst ? OpenIncident(state, delta, faults) : Incident!;
         var costs = new IncidentCostAccumulator(previous.Cost, isFirst ? null : LastAcknowledgedAt).Update(state, delta, isFirst);
-        var incident = ExtendIncident(previous, (state.TakenAt, delta), faults) with { Cost = costs.Cost };
+        var incident = ExtendIncident(previous, state.TakenAt, delta, faults) with { Cost = costs.Cost };
         var next = this with
         {
             PreviousIncident = null,
@@ -116,24 +129,33 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             return next with { Recovered = null, HealthyDuration = TimeSpan.Zero, RecoveryText = null, HasRecoveredDuringDowntime = false };
         }
 
-        var recovered = Recovered ?? (state.TakenAt, incident.DurationSeconds);
+        var recovered = Recovered ?? new Recovery(state.TakenAt, incident.DurationSeconds);
         var healthyDuration = Recovered is null ? TimeSpan.Zero : HealthyDuration + delta.Elapsed;
+        var recoveryText = RecoveryText ?? FindRecoveryText(incident, state.TakenAt);
+        var requiredDuration = HasRepeatedOutages(state) ? FlappingRecoveryPeriod : RecoveryPeriod;
+        if (healthyDuration >= requiredDuration)
+        {
+            incident = incident with
+            {
+                Ended = recovered.At,
+                EndedBy = recoveryText ?? "all faults cleared",
+                DurationSeconds = recovered.Age,
+            };
+        }
 
+        return next with { Incident = incident, Recovered = recovered, HealthyDuration = healthyDuration, RecoveryText = recoveryText };
+    }
+
+    /// <summary>Returns the text of the event that ended the incident, or null if there is none yet.</summary>
+    private string? FindRecoveryText(Incident incident, DateTimeOffset now)
+    {
         // An endpoint that was slow returns to the healthy state a few probes after its fault has cleared.
         var kinds = Recovered is null ? RecoveryEventKinds : [EventKind.State];
-        var recoveryText = RecoveryText
-            ?? kinds.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == state.TakenAt))
-            .FirstOrDefault(e => e is not null)?.Text
-            // A removed endpoint is no longer probed, so it has no recovery event.
-            ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text;
-        return next with
-        {
-            Incident = healthyDuration < (HasRepeatedOutages(state) ? FlappingRecoveryPeriod : RecoveryPeriod) ? incident
-                : incident with { Ended = recovered.At, EndedBy = recoveryText ?? "all faults cleared", DurationSeconds = recovered.Age },
-            Recovered = recovered,
-            HealthyDuration = healthyDuration,
-            RecoveryText = recoveryText,
-        };
+        var recovery = kinds.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == now))
+            .FirstOrDefault(e => e is not null);
+
+        // A removed endpoint is no longer probed, so it has no recovery event.
+        return recovery?.Text ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text;
     }
 
     /// <summary>
@@ -144,18 +166,22 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     private bool ShouldSplit(Incident incident, DateTimeOffset now)
     {
         var faults = incident.Faults.Where(f => f.Definition.Specificity != Specificity.Consequence).ToLookup(f => f.Until is null);
+        var ongoing = faults[true];
         var resolved = faults[false].ToList();
         return resolved.Count > 0
-            && faults[true].Any(f => f.Definition.Specificity == Specificity.Specific)
-            && faults[true].All(f => resolved.TrueForAll(o => o.Endpoint != f.Endpoint))
-            && faults[true].All(f => f.Since >= Recovered?.At || f.Since - incident.Began > DetectionWindow)
+            && ongoing.Any(f => f.Definition.Specificity == Specificity.Specific)
+            && ongoing.All(f => resolved.TrueForAll(o => o.Endpoint != f.Endpoint))
+            && ongoing.All(f => BeganAfterRecovery(f) || f.Since - incident.Began > DetectionWindow)
             && (Recovered is not null || resolved.TrueForAll(o => now - o.Until >= RecoveryPeriod));
+
+        bool BeganAfterRecovery(Fault fault) => Recovered is { } recovered && fault.Since >= recovered.At;
     }
 
     /// <summary>Closes the incident and moves the ongoing faults to a new one, which begins with the earliest specific fault.</summary>
     private IncidentTracker Split(DateTimeOffset now)
     {
-        var (incident, recorded) = (Incident!, Incident!.Faults);
+        var incident = Incident!;
+        var recorded = incident.Faults;
         var began = recorded.Where(f => f.Until is null && f.Definition.Specificity == Specificity.Specific).Min(f => f.Since);
         List<Fault> ongoing = [.. recorded.Where(f => f.Until is null).Select(f => f.Since >= began ? f : f with
         {
@@ -203,17 +229,25 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// Shifts the timestamps of the open incident after the system clock was set, so that an incident of seconds does not appear to last
     /// hours.
     /// </summary>
-    public IncidentTracker ShiftTimestamps(TimeSpan offset) => Incident is not { Ended: null } open ? this : this with
+    public IncidentTracker ShiftTimestamps(TimeSpan offset)
     {
-        Incident = open with
+        if (Incident is not { Ended: null } open)
         {
-            Began = open.Began + offset,
-            Faults = [.. open.Faults.Select(f => f with { Since = f.Since + offset, Until = f.Until + offset })],
-            Timeline = [.. open.Timeline.Select(e => e with { At = e.At + offset })],
-        },
-        LastAcknowledgedAt = LastAcknowledgedAt is { } last && last > DateTimeOffset.MinValue ? last + offset : LastAcknowledgedAt,
-        Recovered = Recovered is var (at, age) ? (at + offset, age) : null,
-    };
+            return this;
+        }
+
+        return this with
+        {
+            Incident = open with
+            {
+                Began = open.Began + offset,
+                Faults = [.. open.Faults.Select(f => f with { Since = f.Since + offset, Until = f.Until + offset })],
+                Timeline = [.. open.Timeline.Select(e => e with { At = e.At + offset })],
+            },
+            LastAcknowledgedAt = LastAcknowledgedAt is { } last && last > DateTimeOffset.MinValue ? last + offset : LastAcknowledgedAt,
+            Recovered = Recovered is { } recovered ? recovered with { At = recovered.At + offset } : null,
+        };
+    }
 
     /// <summary>
     /// Processes the first evaluation after exporter downtime, during which the incident may have ended. The usual recovery period still
@@ -221,17 +255,30 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// </summary>
     public IncidentTracker UpdateAfterDowntime(Diagnosis diagnosis, EvaluationDelta delta)
     {
-        // The journal records only which fault was the cause, so that fault gets its whole time.
-        var faults = Incident?.Faults.Select(f => f.IsCause ? f with { TimeAsCause = new(f.Seconds, f.IsCritical ? f.Seconds : 0) } : f);
-        var next = (this with { Incident = faults is null ? null : Incident! with { Faults = [.. faults] } }).Update(diagnosis, delta);
-        return next is { IsOpen: true, Recovered: not null }
-            ? next with
-            {
-                Incident = next.Incident! with { MemberMetrics = Incident?.MemberMetrics },
-                RecoveryText = RecoveredDuringDowntime,
-                HasRecoveredDuringDowntime = true,
-            }
-            : next;
+        var restored = Incident is { } incident ? incident with { Faults = [.. incident.Faults.Select(RestoreTimeAsCause)] } : null;
+        var next = (this with { Incident = restored }).Update(diagnosis, delta);
+        if (!next.IsOpen || next.Recovered is null)
+        {
+            return next;
+        }
+
+        return next with
+        {
+            Incident = next.Incident! with { MemberMetrics = Incident?.MemberMetrics },
+            RecoveryText = RecoveredDuringDowntime,
+            HasRecoveredDuringDowntime = true,
+        };
+    }
+
+    /// <summary>The journal records only which fault was the cause, so that fault gets its whole time.</summary>
+    private static Fault RestoreTimeAsCause(Fault fault)
+    {
+        if (!fault.IsCause)
+        {
+            return fault;
+        }
+
+        return fault with { TimeAsCause = new(fault.Seconds, SevereSeconds: fault.IsCritical ? fault.Seconds : 0) };
     }
 
     /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>
@@ -242,7 +289,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     private static Incident OpenIncident(ClusterState state, EvaluationDelta delta, List<Fault> faults)
     {
-        var (cluster, began) = (state.Name, faults.Min(f => f.Since));
+        var cluster = state.Name;
+        var began = faults.Min(f => f.Since);
         return new Incident
         {
             Id = CreateId(cluster, began),
@@ -257,15 +305,15 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
     private static string CreateId(string cluster, DateTimeOffset began) => $"{cluster}-{began.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}";
 
-    private static Incident ExtendIncident(Incident incident, (DateTimeOffset At, EvaluationDelta Delta) now, List<Fault> faults)
+    private static Incident ExtendIncident(Incident incident, DateTimeOffset now, EvaluationDelta delta, List<Fault> faults)
     {
-        var elapsed = now.Delta.Elapsed.TotalSeconds;
+        var elapsed = delta.Elapsed.TotalSeconds;
         var recorded = incident.Faults.Select(f => faults.Find(n => FindRecordedFault(n, incident.Faults) == f) is { } current
             ? ContinueFault(f, current, elapsed)
-            : EndFault(f, now.At));
+            : EndFault(f, now));
         var added = faults.Where(n => FindRecordedFault(n, incident.Faults) is null)
             .Select(n => n with { Evidence = new FaultEvidence().Add(n, elapsed) });
-        var events = incident.Timeline.Concat(now.Delta.Events).ToList();
+        var events = incident.Timeline.Concat(delta.Events).ToList();
         var surplus = events.Count - MaxEvents;
         if (surplus > 0)
         {
@@ -277,9 +325,9 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         return incident with
         {
             Began = began,
-            DurationSeconds = Math.Round(incident.DurationSeconds + (incident.Began - began + now.Delta.TotalElapsed).TotalSeconds, 3),
+            DurationSeconds = Math.Round(incident.DurationSeconds + (incident.Began - began + delta.TotalElapsed).TotalSeconds, 3),
             Faults = IncidentCause.Mark([.. recorded.Concat(added).Take(MaxFaults)]),
-            Timeline = now.Delta.Events.Count == 0 ? incident.Timeline : events,
+            Timeline = delta.Events.Count == 0 ? incident.Timeline : events,
             EventsLeftOut = incident.EventsLeftOut + Math.Max(0, surplus),
         };
     }
@@ -296,10 +344,17 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// Whether a specific fault has given way to a less specific one in another state. For example, a member that was down and now has no
     /// leader is no longer down, so one fault ends and another begins. A degradation continues only as itself.
     /// </summary>
-    private static bool IsSuperseded(Fault recorded, Fault current) => recorded.Definition.IsDegradation || current.Definition.IsDegradation
-        ? recorded.Cause != current.Cause
-        : recorded.State != current.State && recorded.Definition.Specificity == Specificity.Specific
+    private static bool IsSuperseded(Fault recorded, Fault current)
+    {
+        if (recorded.Definition.IsDegradation || current.Definition.IsDegradation)
+        {
+            return recorded.Cause != current.Cause;
+        }
+
+        return recorded.State != current.State
+            && recorded.Definition.Specificity == Specificity.Specific
             && current.Definition.Specificity != Specificity.Specific;
+    }
 
     /// <summary>Adds the current evaluation to a recorded fault. The name of a removed member and the highest severity are kept.</summary>
     private static Fault ContinueFault(Fault recorded, Fault current, double elapsed)
@@ -319,8 +374,16 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         };
     }
 
-    private static Fault EndFault(Fault recorded, DateTimeOffset at) => recorded.Until is not null ? recorded
-        : (recorded.Evidence is { } evidence ? WithDescription(recorded, evidence.SelectBest()) : recorded) with { Until = at };
+    private static Fault EndFault(Fault recorded, DateTimeOffset at)
+    {
+        if (recorded.Until is not null)
+        {
+            return recorded;
+        }
+
+        var described = recorded.Evidence is { } evidence ? WithDescription(recorded, evidence.SelectBest()) : recorded;
+        return described with { Until = at };
+    }
 
     private static Fault WithDescription(Fault recorded, Fault source) =>
         recorded with { Alert = source.Alert, State = source.State, Stall = source.Stall, Cause = source.Cause, Text = source.Text };
@@ -328,7 +391,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>A degradation stands for the states that it causes on each member. The timeline still has them.</summary>
     private static List<Fault> GetFaults(Diagnosis diagnosis, TimeSpan elapsed)
     {
-        var (state, first) = (diagnosis.State, diagnosis.MostUrgentFault);
+        var state = diagnosis.State;
+        var first = diagnosis.MostUrgentFault;
         var isSevere = diagnosis.Findings is [{ Level: Severity.Critical }, ..] || first is { IsSlowness: false };
         var time = new TimeAsCause(elapsed.TotalSeconds, isSevere ? elapsed.TotalSeconds : 0);
         var own = diagnosis.Findings.Where(f => f.IsFault && (f.IsClusterImpact || f.CausedBy is not { Cause.IsDegradation: true }));
@@ -337,7 +401,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             var endpoint = state.FindEndpoint(f.Endpoint);
             var firstSymptomAt = GetFirstSymptomTime(endpoint?.Probes.Operations ?? state.Probes.Operations, endpoint?.State, state.Probes);
             var since = f.Impact is null ? firstSymptomAt : state.TakenAt - f.Age.AtMost(MaxLookback);
-            var isCause = (f.Cause, f.Endpoint) == (first?.Cause, first?.Endpoint);
+            var isCause = f.Cause == first?.Cause && f.Endpoint == first?.Endpoint;
             return new Fault
             {
                 Alert = f.Runbook,
@@ -379,11 +443,14 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         var now = snapshot.TakenAtUtc;
         var isUnreachable = endpointState is { } knownState && EndpointStateTraits.Get(knownState).IsDisconnected;
         var symptoms = operations.Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>()
-            .Select(r => isUnreachable ? GetUnreachableSince(r, snapshot.GetEndTimeUtc(r)) : r.Succeeded
-                ? null : snapshot.GetEndTimeUtc(r) - r.Duration)
+            .Select(r => isUnreachable ? GetUnreachableSince(r, snapshot.GetEndTimeUtc(r)) : GetFailingSince(r, snapshot))
             .OfType<DateTimeOffset>().Where(at => at <= now && now - at <= MaxLookback);
         return symptoms.DefaultIfEmpty(now).Min();
     }
+
+    /// <summary>Returns when a failed request was sent, or null if the request succeeded.</summary>
+    private static DateTimeOffset? GetFailingSince(ProbeResult result, ClusterSnapshot snapshot) =>
+        result.Succeeded ? null : snapshot.GetEndTimeUtc(result) - result.Duration;
 
     /// <summary>
     /// Returns since when the result shows the member to be unreachable, or null. A request may have been waiting for a leader that failed
@@ -396,4 +463,6 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         FailureReason.Unavailable => endedAt,
         _ => null,
     };
+
+    private readonly record struct Recovery(DateTimeOffset At, double Age);
 }

@@ -41,7 +41,11 @@ internal sealed partial class Journal : IAsyncDisposable
 
     private Journal(RotatingFile file, JournalCheckpointer checkpointer, InternalErrorReporter errors, TimeProvider time, ILogger logger)
     {
-        (_file, _checkpointer, _errors, _time, _logger) = (file, checkpointer, errors, time, logger);
+        _file = file;
+        _checkpointer = checkpointer;
+        _errors = errors;
+        _time = time;
+        _logger = logger;
         _writerTask = WriteAsync();
     }
 
@@ -150,9 +154,10 @@ internal sealed partial class Journal : IAsyncDisposable
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                for (; _unwritten.Count > MaxBufferedLines; _unwritten.Dequeue())
+                while (_unwritten.Count > MaxBufferedLines)
                 {
                     Interlocked.Increment(ref _droppedLines);
+                    _unwritten.Dequeue();
                 }
 
                 if (_backlog is null)

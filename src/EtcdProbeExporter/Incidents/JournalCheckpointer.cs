@@ -29,8 +29,10 @@ internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent r
     {
         // logrotate may have compressed the old file, so a new file needs its own checkpoint.
         var isNewFile = length.Before == 0 || length.Before < _fileLength;
-        _isDue |= isNewFile || length.Before / (2 * maxBytes) != length.After / (2 * maxBytes);
-        _isShared |= length.Before > 0 && _fileLength is { } expected && length.Before != expected;
+        var hasCrossedCheckpoint = length.Before / (2 * maxBytes) != length.After / (2 * maxBytes);
+        var hasOtherWriter = length.Before > 0 && _fileLength is { } expected && length.Before != expected;
+        _isDue |= isNewFile || hasCrossedCheckpoint;
+        _isShared |= hasOtherWriter;
         _fileLength = length.After;
     }
 
@@ -62,7 +64,8 @@ internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent r
     {
         if (!_clusters.TryGetValue(incident.Cluster, out var known))
         {
-            _clusters.Add(incident.Cluster, known = []);
+            known = [];
+            _clusters.Add(incident.Cluster, known);
         }
 
         known.RemoveAll(i => i.Id == incident.Id);
@@ -80,10 +83,8 @@ internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent r
     {
         var own = _clusters.Values.SelectMany(c => c).Select(i => new JournalLine { At = now, Incident = i, Writer = writer.Id });
         var others = _isShared ? readJournal().IncidentLines.Where(line => !writer.Owns(line)).Concat(_closedByOthers) : [];
-        var ranked = own.UnionBy(others, line => line.Incident!.Id).GroupBy(line => line.Incident!.Cluster)
-            .SelectMany(c => c.OrderBy(line => line.Incident!.Ended is not null).ThenByDescending(line => line.Incident!.Began)
-                .Take(ClusterHistory.MaxIncidents).Index())
-            .OrderBy(entry => entry.Index);
+        var clusters = own.UnionBy(others, line => line.Incident!.Id).GroupBy(line => line.Incident!.Cluster);
+        var ranked = clusters.SelectMany(lines => SelectLatest(lines).Index()).OrderBy(entry => entry.Index);
         var remainingBytes = maxBytes;
         foreach (var (_, line) in ranked)
         {
@@ -97,4 +98,10 @@ internal sealed class JournalCheckpointer(JournalWriter writer, JournalContent r
             output.Enqueue(bytes);
         }
     }
+
+    /// <summary>Selects the lines of one cluster's incidents to repeat: the open ones first, and then the most recent.</summary>
+    private static IEnumerable<JournalLine> SelectLatest(IEnumerable<JournalLine> lines) => lines
+        .OrderByDescending(line => line.Incident!.Ended is null)
+        .ThenByDescending(line => line.Incident!.Began)
+        .Take(ClusterHistory.MaxIncidents);
 }

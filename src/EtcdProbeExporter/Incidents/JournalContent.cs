@@ -30,20 +30,28 @@ internal sealed record JournalContent(
         DateTimeOffset? lastSeen = null;
         foreach (var line in lines.Select(JournalLine.Parse).OfType<JournalLine>())
         {
-            lastSeen = lastSeenByWriter[line.Writer ?? ""] = line.At;
+            lastSeen = line.At;
+            lastSeenByWriter[line.Writer ?? ""] = line.At;
             if (line.Event is { } timelineEvent)
             {
                 events.Add(timelineEvent);
                 writerByCluster[timelineEvent.Cluster ?? ""] = line.Writer ?? "";
             }
 
-            // If two exporters write to the same journal, one of them may not have seen the incident end.
-            if (line.Incident is { Faults.Count: > 0 } incident && incidents.GetValueOrDefault(incident.Id)?.Incident is var known
-                && !(known is { Ended: not null } && incident.Ended is null))
+            if (line.Incident is not { Faults.Count: > 0 } incident)
             {
-                incidents[incident.Id] =
-                    incident.Timeline.Count > 0 ? line : line with { Incident = incident with { Timeline = known?.Timeline ?? [] } };
+                continue;
             }
+
+            // If two exporters write to the same journal, one of them may not have seen the incident end.
+            var known = incidents.GetValueOrDefault(incident.Id)?.Incident;
+            if (known is { Ended: not null } && incident.Ended is null)
+            {
+                continue;
+            }
+
+            incidents[incident.Id] =
+                incident.Timeline.Count > 0 ? line : line with { Incident = incident with { Timeline = known?.Timeline ?? [] } };
         }
 
         var completed =
@@ -62,10 +70,12 @@ internal sealed record JournalContent(
     /// Returns when a cluster was last monitored, either by the given writer or by another one that recorded it. Returns null if the
     /// journal has no line from any of them.
     /// </summary>
-    public DateTimeOffset? GetLastSeen(string cluster, JournalWriter writer) =>
-        IncidentLines.Where(line => line.Incident!.Cluster == cluster).Select(line => line.Writer ?? "")
-            .Append(WriterByCluster.GetValueOrDefault(cluster, "")).Append(writer.Id)
-            .Max(id => LastSeenByWriter.TryGetValue(id, out var at) ? at : (DateTimeOffset?)null);
+    public DateTimeOffset? GetLastSeen(string cluster, JournalWriter writer)
+    {
+        var incidentWriters = IncidentLines.Where(line => line.Incident!.Cluster == cluster).Select(line => line.Writer ?? "");
+        var writers = incidentWriters.Append(WriterByCluster.GetValueOrDefault(cluster, "")).Append(writer.Id);
+        return writers.Max(id => LastSeenByWriter.TryGetValue(id, out var at) ? at : (DateTimeOffset?)null);
+    }
 
     /// <summary>
     /// Brings an open incident up to date with the time that has passed and the events that were written since its last line.

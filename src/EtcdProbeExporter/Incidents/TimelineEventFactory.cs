@@ -64,8 +64,8 @@ internal static class TimelineEventFactory
             }
 
             var previousState = last?.State ?? EndpointState.Unknown;
-            var changed = endpoint.State != previousState
-                && !(HasNoResults(endpoint.Probes) || (previousState == EndpointState.Unknown && endpoint.Traits.IsNormal));
+            var startsNormally = previousState == EndpointState.Unknown && endpoint.Traits.IsNormal;
+            var changed = endpoint.State != previousState && !HasNoResults(endpoint.Probes) && !startsNormally;
 
             // A stall may be reported before its location is known. The incident report names the location, so the timeline must record it
             // too.
@@ -103,11 +103,18 @@ internal static class TimelineEventFactory
         }
 
         var name = DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View);
+        if (endpoint.State == EndpointState.Learner)
+        {
+            return $"{name} is a learner";
+        }
+
         var hasRecovered = endpoint.IsHealthy && last is { Traits.IsNormal: false };
-        return endpoint.State == EndpointState.Learner ? $"{name} is a learner"
-            : !current.IsDegraded(endpoint) ? $"{name} is {endpoint.State.Label()}{(hasRecovered ? " again" : "")}"
-            : hasRecovered ? $"{name} has left the {last!.State.Label()} state, but is still degraded"
-            : $"{name} responds";
+        if (current.IsDegraded(endpoint))
+        {
+            return hasRecovered ? $"{name} has left the {last!.State.Label()} state, but is still degraded" : $"{name} responds";
+        }
+
+        return $"{name} is {endpoint.State.Label()}{(hasRecovered ? " again" : "")}";
     }
 
     /// <summary>Whether no probe of the endpoint has completed yet.</summary>
@@ -117,8 +124,8 @@ internal static class TimelineEventFactory
     {
         if (current.Probes.IsWritable is { } writable && previous.Probes.IsWritable is { } wasWritable && writable != wasWritable)
         {
-            yield return Create(current, EventKind.Writable, writable
-                ? "the cluster is writable again" : "writes fail on all endpoints") with
+            var text = writable ? "the cluster is writable again" : "writes fail on all endpoints";
+            yield return Create(current, EventKind.Writable, text) with
             {
                 Before = wasWritable ? "writable" : "not_writable",
                 After = writable ? "writable" : "not_writable",
@@ -128,15 +135,12 @@ internal static class TimelineEventFactory
 
     private static IEnumerable<TimelineEvent> GetLeaderEvents(ClusterState previous, ClusterState current)
     {
-        var (previousLeader, leader) = (previous.View.Leader, current.View.Leader);
+        var previousLeader = previous.View.Leader;
+        var leader = current.View.Leader;
         if (leader?.MemberId != previousLeader?.MemberId && current.View.HasLeader is not null)
         {
             var last = previousLeader ?? current.PreviousLeader;
-            var text = leader is null
-                ? $"the cluster has no leader{(last is null ? "" : $" (last leader: {GetLeaderName(last, current)})")}"
-                : $"{GetLeaderName(leader, current)} is the leader{(current.Term is { } term ? $" at term {term}" : "")}"
-                    + (last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {GetLeaderName(last, current)})");
-            yield return Create(current, EventKind.Leader, text) with
+            yield return Create(current, EventKind.Leader, DescribeLeaderChange(last, leader, current)) with
             {
                 Endpoint = leader is { Endpoint.Length: > 0 } ? leader.Endpoint : null,
                 Before = last is null ? null : GetLeaderName(last, current),
@@ -145,14 +149,38 @@ internal static class TimelineEventFactory
         }
         else if (current.Changes.Leadership.TermIncreased && leader is not null)
         {
-            // Statuses are sampled at different times. The first status with a new term arrives while others still report the old leader.
-            var name = GetLeaderName(leader, current);
-            var leaderText = current.Term is not { } term ? $"the last agreed leader was {name}"
-                : term < current.View.MaxTerm ? $"the last agreed leader was {name} at term {term}"
-                : previous.IsLeaderTermUnknown ? $"{name} is its leader"
-                : $"{name} is still the leader";
+            var leaderText = DescribeLeaderInNewTerm(leader, previous, current);
             yield return Create(current, EventKind.Term, $"the term increased to {current.View.MaxTerm}, and {leaderText}");
         }
+    }
+
+    private static string DescribeLeaderChange(LeaderClaim? last, LeaderClaim? leader, ClusterState current)
+    {
+        if (leader is null)
+        {
+            return last is null ? "the cluster has no leader" : $"the cluster has no leader (last leader: {GetLeaderName(last, current)})";
+        }
+
+        var atTerm = current.Term is { } term ? $" at term {term}" : "";
+        var predecessor = last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {GetLeaderName(last, current)})";
+        return $"{GetLeaderName(leader, current)} is the leader{atTerm}{predecessor}";
+    }
+
+    // Statuses are sampled at different times. The first status with a new term arrives while others still report the old leader.
+    private static string DescribeLeaderInNewTerm(LeaderClaim leader, ClusterState previous, ClusterState current)
+    {
+        var name = GetLeaderName(leader, current);
+        if (current.Term is not { } term)
+        {
+            return $"the last agreed leader was {name}";
+        }
+
+        if (term < current.View.MaxTerm)
+        {
+            return $"the last agreed leader was {name} at term {term}";
+        }
+
+        return previous.IsLeaderTermUnknown ? $"{name} is its leader" : $"{name} is still the leader";
     }
 
     private static IEnumerable<TimelineEvent> GetSplitBrainEvents(SplitBrainStatus previousStatus, ClusterState current)
@@ -182,7 +210,8 @@ internal static class TimelineEventFactory
             yield break; // Without a member status, the alarms are unknown.
         }
 
-        var (previousAlarms, alarms) = (GetAlarms(previous.View), GetAlarms(current.View));
+        var previousAlarms = GetAlarms(previous.View);
+        var alarms = GetAlarms(current.View);
         foreach (var raised in alarms.Except(previousAlarms))
         {
             yield return Create(
@@ -215,9 +244,12 @@ internal static class TimelineEventFactory
         foreach (var member in list)
         {
             var known = previousList.FirstOrDefault(m => m.Id == member.Id);
-            var change = known is null ? $"was added as a {(member.IsLearner ? "learner" : "voting member")}"
-                : known.IsLearner && !member.IsLearner ? "was promoted to a voting member"
-                : null;
+            var change = known switch
+            {
+                null => member.IsLearner ? "was added as a learner" : "was added as a voting member",
+                { IsLearner: true } when !member.IsLearner => "was promoted to a voting member",
+                _ => null,
+            };
             if (change is not null)
             {
                 yield return Create(current, EventKind.Membership, $"member {MemberNames.Format(member.Id, list)} {change}");
@@ -269,9 +301,17 @@ internal static class TimelineEventFactory
 
     private static string GetLeaderName(LeaderClaim leader, ClusterState current) => MemberNames.Format(leader, current.View.MemberList);
 
-    // A member that was just removed is only in the previous list.
-    private static string GetAlarmSubject(ulong id, ClusterState previous, ClusterState current) => id == 0 ? "the cluster"
-        : MemberNames.Format(id, (current.View.MemberList?.Any(m => m.Id == id) == true ? current : previous).View.MemberList);
+    private static string GetAlarmSubject(ulong id, ClusterState previous, ClusterState current)
+    {
+        if (id == 0)
+        {
+            return "the cluster";
+        }
+
+        // A member that was just removed is only in the previous list.
+        var isCurrentMember = current.View.MemberList is { } members && members.Any(m => m.Id == id);
+        return MemberNames.Format(id, isCurrentMember ? current.View.MemberList : previous.View.MemberList);
+    }
 
     public static TimelineEvent Create(ClusterState current, EventKind kind, string text) =>
         new() { At = current.TakenAt, Cluster = current.Name, Kind = kind, Text = text };

@@ -33,12 +33,16 @@ internal static class WorstMetricsAccumulator
             members[index] = Add(members[index], endpoint, metrics, state.View);
         }
 
-        return members.Count == 0 ? null :
-        [
-            .. members.OrderByDescending(m => incident.Faults.Any(f => f.Endpoint == m.Endpoint))
-                .ThenByDescending(m => m.WalFsyncP99Seconds).Take(MaxMembers)
-                .OrderBy(m => m.Member, StringComparer.Ordinal).ThenBy(m => m.Endpoint, StringComparer.Ordinal),
-        ];
+        if (members.Count == 0)
+        {
+            return null;
+        }
+
+        var kept = members
+            .OrderByDescending(m => incident.Faults.Any(f => f.Endpoint == m.Endpoint))
+            .ThenByDescending(m => m.WalFsyncP99Seconds)
+            .Take(MaxMembers);
+        return [.. kept.OrderBy(m => m.Member, StringComparer.Ordinal).ThenBy(m => m.Endpoint, StringComparer.Ordinal)];
     }
 
     private static WorstMemberMetrics Add(
@@ -48,14 +52,17 @@ internal static class WorstMetricsAccumulator
             .MaxBy(p => p.Latency.P99);
         var roundTrip = Max(worst.PeerRoundTripP99Seconds, peer?.Latency.P99?.TotalSeconds);
         var openFiles = Max(worst.OpenFiles, metrics.OpenFiles);
+        var name = DisplayFormat.GetUniqueMemberName(endpoint, view);
+        var slowestPeer = roundTrip == worst.PeerRoundTripP99Seconds
+            ? worst.SlowestPeer
+            : MemberNames.Format(peer!.PeerId, view.MemberList);
         return worst with
         {
-            Member = DisplayFormat.GetUniqueMemberName(endpoint, view) is { Length: > 0 } name ? name : worst.Member,
+            Member = name.Length > 0 ? name : worst.Member,
             WalFsyncP99Seconds = Max(worst.WalFsyncP99Seconds, GetP99(metrics.WalFsync, metrics.RecentWalFsync)),
             BackendCommitP99Seconds = Max(worst.BackendCommitP99Seconds, GetP99(metrics.BackendCommit, metrics.RecentBackendCommit)),
             PeerRoundTripP99Seconds = roundTrip,
-            SlowestPeer = roundTrip == worst.PeerRoundTripP99Seconds ? worst.SlowestPeer
-                : MemberNames.Format(peer!.PeerId, view.MemberList),
+            SlowestPeer = slowestPeer,
             CpuCores = Max(worst.CpuCores, metrics.CpuCores),
             GcPauseSeconds = Max(worst.GcPauseSeconds, metrics.MeanGcPause?.TotalSeconds),
             ResponseTimeSeconds = Max(worst.ResponseTimeSeconds, metrics.ResponseTime?.TotalSeconds),
