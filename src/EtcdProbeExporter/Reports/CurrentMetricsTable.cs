@@ -37,16 +37,18 @@ internal static class CurrentMetricsTable
 
     private static IEnumerable<MemberMetricsRow> GetRows(List<MemberColumn> columns, Diagnosis diagnosis)
     {
-        var (metrics, thresholds) = (columns.ConvertAll(c => c.Metrics), diagnosis.Thresholds);
+        var metrics = columns.ConvertAll(c => c.Metrics);
+        var thresholds = diagnosis.Thresholds;
+        var hasProblem = !diagnosis.IsAllClear;
         MemberMetricsRow[] limits = [MemberMetricsRows.OpenFiles(metrics, thresholds), CreateQuotaRow(columns, thresholds)];
         return
         [
             .. GetDiskRows(thresholds.WalFsync),
             .. GetDiskRows(thresholds.BackendCommit),
             .. PeerRoundTripRows.Create(columns, diagnosis),
-            .. diagnosis.IsAllClear ? [] : GetPeerLoadRows(columns),
+            .. hasProblem ? GetPeerLoadRows(columns) : [],
             MemberMetricsRows.Cpu(metrics.Select(m => m?.CpuCores)),
-            .. diagnosis.IsAllClear ? [] : MemberMetricsRows.CpuWait(metrics),
+            .. hasProblem ? MemberMetricsRows.CpuWait(metrics) : [],
             MemberMetricsRows.Memory(metrics.Select(m => m?.ResidentMemoryBytes)),
             MemberMetricsRows.WriteRate(metrics.Select(m => m?.WritesPerSecond)),
             MemberMetricsRows.Create("Slow requests", metrics.Select(m => m?.SlowRequestsPerMinute), perMinute => $"{perMinute:0}/min"),
@@ -58,7 +60,7 @@ internal static class CurrentMetricsTable
         IEnumerable<MemberMetricsRow> GetDiskRows(DiskOperation disk)
         {
             yield return MemberMetricsRows.Disk(disk, columns.Select(c => CreateDiskCell(c, disk.InWindow, disk.Threshold)));
-            if (!diagnosis.IsAllClear && metrics.Exists(m => m is not null && HasChanged(disk, m)))
+            if (hasProblem && metrics.Exists(m => m is not null && HasChanged(disk, m)))
             {
                 var cells = columns.Select(c => CreateDiskCell(c, disk.Recent, disk.Threshold));
                 yield return MemberMetricsRows.Disk(disk, cells) with { Label = "  last few seconds" };
@@ -80,30 +82,49 @@ internal static class CurrentMetricsTable
         MemberColumn column, Func<MemberMetricsSummary, LatencyHistogram?> select, LatencyThreshold threshold)
     {
         var latency = column.Metrics is { } metrics ? select(metrics) : null;
-        return latency is { Count: 0 }
-            ? new(NoObservation, column.Endpoint.Traits.HasStallLocation ? Severity.Warning : null) { HasNoObservation = true }
-            : MemberMetricsRows.CreateLatencyCell(latency?.P99, threshold.Evaluate(latency));
+        if (latency is { Count: 0 })
+        {
+            return new(NoObservation, column.Endpoint.Traits.HasStallLocation ? Severity.Warning : null) { HasNoObservation = true };
+        }
+
+        return MemberMetricsRows.CreateLatencyCell(latency?.P99, threshold.Evaluate(latency));
     }
 
     /// <summary>Whether a finding would quote the last few seconds, or they differ greatly from the window.</summary>
     private static bool HasChanged(DiskOperation disk, MemberMetricsSummary metrics)
     {
-        var (window, recent) = (disk.InWindow(metrics), disk.Recent(metrics));
-        return disk.GetSlower(metrics) != window || (disk.Threshold.Evaluate(window) != disk.Threshold.Evaluate(recent)
-            && (recent?.P99 >= window?.P99 * ChangeFactor || window?.P99 >= recent?.P99 * ChangeFactor));
+        var window = disk.InWindow(metrics);
+        var recent = disk.Recent(metrics);
+        if (disk.GetSlower(metrics) != window)
+        {
+            return true;
+        }
+
+        if (window?.P99 is not { } windowP99 || recent?.P99 is not { } recentP99)
+        {
+            return false;
+        }
+
+        return disk.Threshold.Evaluate(window) != disk.Threshold.Evaluate(recent)
+            && (recentP99 >= windowP99 * ChangeFactor || windowP99 >= recentP99 * ChangeFactor);
     }
 
     private static MemberMetricsRow CreateQuotaRow(List<MemberColumn> columns, Thresholds thresholds) => new(
         "Quota used",
-        [
-            .. columns.Select(c => (c.Endpoint.Probes.Status?.DbSize ?? c.Metrics?.DbSizeBytes, DatabaseQuota.Find(c.Endpoint.Probes)))
-                .Select(db => db is ({ } size, > 0 and { } quota)
-                    ? new TableCell(
-                        $"{Math.Floor(100.0 * size / quota)}% of {DisplayFormat.FormatBytes(quota)}",
-                        thresholds.EvaluateQuota(size, quota))
-                    : MemberMetricsRow.Unknown),
-        ],
+        [.. columns.Select(c => CreateQuotaCell(c, thresholds))],
         "Quota used: at 100%, etcd raises the NOSPACE alarm and rejects writes.");
+
+    private static TableCell CreateQuotaCell(MemberColumn column, Thresholds thresholds)
+    {
+        var probes = column.Endpoint.Probes;
+        var dbSize = probes.Status?.DbSize ?? column.Metrics?.DbSizeBytes;
+        if (dbSize is not { } size || DatabaseQuota.Find(probes) is not { } quota || quota <= 0)
+        {
+            return MemberMetricsRow.Unknown;
+        }
+
+        return new($"{Math.Floor(100.0 * size / quota)}% of {DisplayFormat.FormatBytes(quota)}", thresholds.EvaluateQuota(size, quota));
+    }
 
     private static IEnumerable<string> GetNotes(List<MemberColumn> columns, List<MemberMetricsRow> rows, int omittedCount)
     {
@@ -138,12 +159,24 @@ internal static class CurrentMetricsTable
             return Title;
         }
 
-        var windows = metrics.Select(m => m.Window).Where(window => window > TimeSpan.Zero).Order().ToList();
-        var period = windows.Count == 0 ? " from one sample (rates and latencies need two)"
-            : windows[0] >= windows[^1] * 0.75 || windows[^1] - windows[0] < TimeSpan.FromSeconds(2)
-                ? $" over {DisplayFormat.FormatDuration(windows[^1])}"
-            : $" over {DisplayFormat.FormatDuration(windows[0])} to {DisplayFormat.FormatDuration(windows[^1])}";
         var age = now - metrics.Min(m => m.SampledAt);
-        return Title + period + (age < MinStatedAge ? "" : $", sampled up to {DisplayFormat.FormatDuration(age)} ago");
+        var statedAge = age < MinStatedAge ? "" : $", sampled up to {DisplayFormat.FormatDuration(age)} ago";
+        return $"{Title} {FormatPeriod(metrics)}{statedAge}";
+    }
+
+    private static string FormatPeriod(List<MemberMetricsSummary> metrics)
+    {
+        var windows = metrics.Select(m => m.Window).Where(window => window > TimeSpan.Zero).Order().ToList();
+        if (windows.Count == 0)
+        {
+            return "from one sample (rates and latencies need two)";
+        }
+
+        var shortest = windows[0];
+        var longest = windows[^1];
+        var areSimilar = shortest >= longest * 0.75 || longest - shortest < TimeSpan.FromSeconds(2);
+        return areSimilar
+            ? $"over {DisplayFormat.FormatDuration(longest)}"
+            : $"over {DisplayFormat.FormatDuration(shortest)} to {DisplayFormat.FormatDuration(longest)}";
     }
 }

@@ -12,7 +12,11 @@ internal sealed class EndpointDocument
     private readonly EndpointHealth _endpoint;
     private readonly ClusterState _cluster;
 
-    internal EndpointDocument(EndpointHealth endpoint, ClusterState cluster) => (_endpoint, _cluster) = (endpoint, cluster);
+    internal EndpointDocument(EndpointHealth endpoint, ClusterState cluster)
+    {
+        _endpoint = endpoint;
+        _cluster = cluster;
+    }
 
     [Description("The endpoint as host:port, as in the etcd_endpoint metric label.")]
     public string Endpoint => _endpoint.Label;

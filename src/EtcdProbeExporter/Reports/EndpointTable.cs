@@ -41,15 +41,21 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
         .. Operations.Select(operation => CreateOperationCell(endpoint, operation)),
     ];
 
-    public static IReadOnlyList<TableCell> CreateMemberRow(EndpointSnapshot probes, ClusterView view) => probes.Status is not { } status
-        ?
-        [
-            new(probes.Address.Label),
-            new((probes.LastMemberId ?? view.FindMember(probes)?.Id) is { } id ? EtcdId.Format(id) : "-"),
-            .. Enumerable.Repeat(new TableCell("-"), MemberColumns.Count - 3),
-            new(""),
-        ]
-        :
+    public static IReadOnlyList<TableCell> CreateMemberRow(EndpointSnapshot probes, ClusterView view)
+    {
+        if (probes.Status is not { } status)
+        {
+            var memberId = probes.LastMemberId ?? view.FindMember(probes)?.Id;
+            return
+            [
+                new(probes.Address.Label),
+                new(memberId is { } id ? EtcdId.Format(id) : "-"),
+                .. Enumerable.Repeat(new TableCell("-"), MemberColumns.Count - 3), // All columns but the endpoint, the ID and the errors.
+                new(""),
+            ];
+        }
+
+        return
         [
             new(probes.Address.Label),
             new(EtcdId.Format(status.MemberId)),
@@ -62,6 +68,7 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
             new(FormatNumber(status.RaftAppliedIndex)),
             new(string.Join("; ", status.Errors)),
         ];
+    }
 
     public static IEnumerable<EndpointHealth> OrderBySeverity(Diagnosis diagnosis) =>
         diagnosis.State.Endpoints.OrderBy(e => GetSeverity(e, diagnosis));
@@ -70,13 +77,18 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
     public static Severity GetSeverity(EndpointHealth endpoint, Diagnosis diagnosis) => diagnosis.IsDegraded(endpoint) ? Severity.Warning
         : EndpointCauses.GetSeverity(endpoint.State, diagnosis.State.View.HasLeader == true);
 
-    // Puts are rarely attempted while an alarm is active, so the last result may be an outdated success.
-    private static TableCell CreateOperationCell(EndpointHealth endpoint, ProbeOperation operation) =>
-        operation == ProbeOperation.Put && endpoint.Traits.HasAlarm
-            ? new("rejected", Severity.Critical)
-            : endpoint.Probes.FindOperation(operation) is var snapshot && snapshot?.Last is { Succeeded: false }
-                ? new(DisplayFormat.FormatInFlightOrLatest(snapshot), Severity.Critical)
-                : new(DisplayFormat.FormatInFlightOrLatest(snapshot));
+    private static TableCell CreateOperationCell(EndpointHealth endpoint, ProbeOperation operation)
+    {
+        // Puts are rarely attempted while an alarm is active, so the last result may be an outdated success.
+        if (operation == ProbeOperation.Put && endpoint.Traits.HasAlarm)
+        {
+            return new("rejected", Severity.Critical);
+        }
+
+        var snapshot = endpoint.Probes.FindOperation(operation);
+        var hasFailed = snapshot?.Last is { Succeeded: false };
+        return new(DisplayFormat.FormatInFlightOrLatest(snapshot), hasFailed ? Severity.Critical : null);
+    }
 
     private static string FormatBool(bool value) => value ? "true" : "false";
 

@@ -10,7 +10,11 @@ internal sealed class FindingDocument
     private readonly Finding _finding;
     private readonly Uri? _exporter;
 
-    internal FindingDocument(Finding finding, Uri? exporter) => (_finding, _exporter) = (finding, exporter);
+    internal FindingDocument(Finding finding, Uri? exporter)
+    {
+        _finding = finding;
+        _exporter = exporter;
+    }
 
     [Description("Severity: critical, warning or info. A critical or warning finding makes the cluster unhealthy.")]
     public string Level => _finding.Level.Label();

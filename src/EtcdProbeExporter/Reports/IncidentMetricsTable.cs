@@ -30,7 +30,8 @@ internal static class IncidentMetricsTable
             MaxOpenFiles = m.MaxOpenFiles,
         }).ToList();
         var thresholds = incident.Thresholds is { } overrides ? new Thresholds(overrides) : Thresholds.Default;
-        var (fsync, commit) = (thresholds.WalFsync, thresholds.BackendCommit);
+        var fsync = thresholds.WalFsync;
+        var commit = thresholds.BackendCommit;
         var openFiles = MemberMetricsRows.OpenFiles(summaries, thresholds);
         MemberMetricsRow[] rows =
         [
@@ -50,9 +51,16 @@ internal static class IncidentMetricsTable
         return table.Rows.Count > 0 ? table : null;
     }
 
-    private static TableCell CreatePeerCell(WorstMemberMetrics member, Func<string, string> shorten, Thresholds thresholds) =>
-        CreateCell(member.PeerRoundTripP99Seconds, thresholds.PeerRoundTrip) is var cell && cell.Level is not null
-            && member.SlowestPeer is { } peer ? cell with { Text = $"{cell.Text} to {shorten(UntrustedText.Sanitize(peer))}" } : cell;
+    private static TableCell CreatePeerCell(WorstMemberMetrics member, Func<string, string> shorten, Thresholds thresholds)
+    {
+        var cell = CreateCell(member.PeerRoundTripP99Seconds, thresholds.PeerRoundTrip);
+        if (cell.Level is null || member.SlowestPeer is not { } peer)
+        {
+            return cell;
+        }
+
+        return cell with { Text = $"{cell.Text} to {shorten(UntrustedText.Sanitize(peer))}" };
+    }
 
     private static TableCell CreateCell(double? seconds, LatencyThreshold threshold) =>
         ToTimeSpan(seconds) is { } p99 ? MemberMetricsRows.CreateLatencyCell(p99, threshold.Evaluate(p99)) : MemberMetricsRow.Unknown;

@@ -92,7 +92,7 @@ internal static class IncidentReportFormatter
             parts.Add($"{cost.WritesFailed} probe {(cost.WritesFailed == 1 ? "write" : "writes")} failed");
         }
 
-        if (cost.NotWritableSeconds is > 0 and var seconds)
+        if (cost.NotWritableSeconds is { } seconds && seconds > 0)
         {
             parts.Add($"no endpoint acknowledged writes for {IncidentDuration.FormatOutage(incident, seconds)}");
         }
@@ -131,19 +131,30 @@ internal static class IncidentReportFormatter
             text.Append("| ").AppendJoin(" | ", cells.Prepend(label).Select(EscapeMarkdown)).Append(" |\n");
     }
 
+    private static string FormatPeriod(Incident incident, DateTimeOffset now)
+    {
+        var began = DisplayFormat.FormatTimestamp(incident.Began);
+        var duration = IncidentDuration.Format(incident);
+        if (incident.Ended is { } end)
+        {
+            return $"{began} to {DisplayFormat.FormatTimestamp(end)}, {duration}";
+        }
+
+        var status = IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering";
+        return $"since {began}, for {duration}, {status} as of {DisplayFormat.FormatTimestamp(now)}";
+    }
+
     private static IEnumerable<ReportRow> GetSummaryRows(Incident incident, DateTimeOffset now, Uri? exporter)
     {
-        var (duration, formatTime) = (IncidentDuration.Format(incident), TimeFormat.CreateIncidentFormatter(incident, now));
-        yield return new("when", incident.Ended is { } end
-            ? $"{DisplayFormat.FormatTimestamp(incident.Began)} to {DisplayFormat.FormatTimestamp(end)}, {duration}"
-            : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {duration}, {(IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering")} as of "
-                + DisplayFormat.FormatTimestamp(now));
+        var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
+        yield return new("when", FormatPeriod(incident, now));
         var cause = incident.Cause;
         yield return new("cause", cause.Text);
         var others = incident.Faults.Where(f => f != cause).OrderBy(f => f.Since);
         foreach (var faults in others.GroupBy(f => f.Definition.Name))
         {
-            var (first, name) = (faults.First(), IncidentHeadline.GetSubject(faults.First()));
+            var first = faults.First();
+            var name = IncidentHeadline.GetSubject(first);
             var members = faults.Select(IncidentHeadline.GetSubject).Where(other => other != name).Distinct().ToList();
             var suffix = members.Count > 0 ? $" (likewise {DisplayFormat.JoinNames(members)})" : "";
             yield return new("also", $"{formatTime(first.Since)} {first.Text}{suffix}");

@@ -22,21 +22,29 @@ internal sealed record MemberColumn(EndpointHealth Endpoint, ulong? Id, MemberHe
         var uniqueNames = members.CountBy(m => m.Member?.Name ?? "").Where(name => name is { Key.Length: > 0, Value: 1 })
             .Select(name => name.Key).ToHashSet();
         var names = members.ConvertAll(m => m.Member?.Name is { } name && uniqueNames.Contains(name) ? name : m.Endpoint.Label);
-        return
-        [
-            .. members.Zip(names.Select(MemberHeading.CreateShortener(names)), (m, name) => new MemberColumn(
-                m.Endpoint, m.Member?.Id, new(name, IsLeader: m.Member is { } member && member.Id == state.View.Leader?.MemberId))),
-        ];
+        var shortNames = names.Select(MemberHeading.CreateShortener(names));
+        var columns = members.Zip(shortNames, (m, name) =>
+        {
+            var isLeader = m.Member is { } member && member.Id == state.View.Leader?.MemberId;
+            return new MemberColumn(m.Endpoint, m.Member?.Id, new MemberHeading(name, isLeader));
+        });
+        return [.. columns];
     }
 
     /// <summary>Keeps the order, but only the <see cref="MaxColumns"/> members that are most likely to explain a problem.</summary>
-    public static List<MemberColumn> Limit(List<MemberColumn> columns, Diagnosis diagnosis) => columns.Count <= MaxColumns ? columns :
-    [
-        .. columns.Index()
-            .OrderBy(c => c.Item.Metrics is null)
+    public static List<MemberColumn> Limit(List<MemberColumn> columns, Diagnosis diagnosis)
+    {
+        if (columns.Count <= MaxColumns)
+        {
+            return columns;
+        }
+
+        var kept = columns.Index()
+            .OrderByDescending(c => c.Item.Metrics is not null)
             .ThenByDescending(c => c.Item.Heading.IsLeader)
-            .ThenBy(c => diagnosis.Thresholds.WalFsync.Threshold.Evaluate(c.Item.Metrics?.WalFsync) is null)
+            .ThenByDescending(c => diagnosis.Thresholds.WalFsync.Threshold.Evaluate(c.Item.Metrics?.WalFsync) is not null)
             .ThenBy(c => EndpointTable.GetSeverity(c.Item.Endpoint, diagnosis))
-            .Take(MaxColumns).OrderBy(c => c.Index).Select(c => c.Item),
-    ];
+            .Take(MaxColumns);
+        return [.. kept.OrderBy(c => c.Index).Select(c => c.Item)];
+    }
 }

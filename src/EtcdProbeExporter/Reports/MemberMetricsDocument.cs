@@ -11,8 +11,12 @@ internal sealed class MemberMetricsDocument
     private readonly MemberMetricsSummary _metrics;
     private readonly ClusterView _view;
 
-    internal MemberMetricsDocument(MemberMetricsSummary metrics, ClusterView view, DateTimeOffset sampledAt) =>
-        (_metrics, _view, SampledAt) = (metrics, view, sampledAt);
+    internal MemberMetricsDocument(MemberMetricsSummary metrics, ClusterView view, DateTimeOffset sampledAt)
+    {
+        _metrics = metrics;
+        _view = view;
+        SampledAt = sampledAt;
+    }
 
     [Description("Time of the latest sample, at which the window ends (RFC 3339).")]
     public DateTimeOffset SampledAt { get; }

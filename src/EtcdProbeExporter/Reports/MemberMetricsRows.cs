@@ -42,16 +42,20 @@ internal static class MemberMetricsRows
         MemberMetricsRow CreateRow(
             string label,
             Func<MemberMetricsSummary, TimeSpan?> getValue,
-            Func<MemberMetricsSummary, IEnumerable<MemberMetricsSummary?>, bool> standsOut) => new(
-            label,
-            [
-                .. members.Select(m => m is null ? MemberMetricsRow.Unknown
-                    : CreateLatencyCell(getValue(m), standsOut(m, members) ? Severity.Warning : null)),
-            ],
-            CpuWaitLegend)
+            Func<MemberMetricsSummary, IEnumerable<MemberMetricsSummary?>, bool> standsOut)
+        {
+            return new(label, [.. members.Select(CreateCell)], CpuWaitLegend) { ExplainsOtherRows = true };
+
+            TableCell CreateCell(MemberMetricsSummary? member)
             {
-                ExplainsOtherRows = true,
-            };
+                if (member is null)
+                {
+                    return MemberMetricsRow.Unknown;
+                }
+
+                return CreateLatencyCell(getValue(member), standsOut(member, members) ? Severity.Warning : null);
+            }
+        }
     }
 
     public static MemberMetricsRow OpenFiles(IEnumerable<MemberMetricsSummary?> members, Thresholds thresholds) => new(
@@ -71,7 +75,15 @@ internal static class MemberMetricsRows
     public static TableCell CreateLatencyCell(TimeSpan? latency, Severity? level) =>
         latency is { } value ? new(DisplayFormat.FormatLatency(value), level) : MemberMetricsRow.Unknown;
 
-    private static string FormatThreshold(LatencyThreshold threshold) =>
-        $"warning from {DisplayFormat.FormatLatency(threshold.Warning)}" + (threshold.Critical == TimeSpan.MaxValue ? ""
-            : $", critical ({MemberMetricsTable.GetMarker(Severity.Critical)}) from {DisplayFormat.FormatLatency(threshold.Critical)}");
+    private static string FormatThreshold(LatencyThreshold threshold)
+    {
+        var warning = $"warning from {DisplayFormat.FormatLatency(threshold.Warning)}";
+        if (threshold.Critical == TimeSpan.MaxValue)
+        {
+            return warning;
+        }
+
+        var marker = MemberMetricsTable.GetMarker(Severity.Critical);
+        return $"{warning}, critical ({marker}) from {DisplayFormat.FormatLatency(threshold.Critical)}";
+    }
 }

@@ -33,11 +33,23 @@ internal sealed record MemberHeading(string Name, bool IsLeader = false)
     public string Text => IsLeader ? $"{Name} (leader)" : Name;
 
     /// <summary>Returns a function that removes the DNS domain if all names have the same one, which keeps the columns narrow.</summary>
-    public static Func<string, string> CreateShortener(IEnumerable<string> names) =>
-        names.Select(name => name.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot ? name[dot..] : "").Distinct().ToList()
-            is [var domain] && domain.Any(char.IsLetter)
-            ? name => name.EndsWith(domain, StringComparison.Ordinal) ? name[..^domain.Length] : name
-            : name => name;
+    public static Func<string, string> CreateShortener(IEnumerable<string> names)
+    {
+        var domains = names.Select(GetDomain).Distinct().ToList();
+        if (domains is [var domain] && domain.Any(char.IsLetter))
+        {
+            return name => name.EndsWith(domain, StringComparison.Ordinal) ? name[..^domain.Length] : name;
+        }
+
+        return name => name;
+    }
+
+    /// <summary>Returns the part of the name that starts with its first dot, or an empty string if it has no domain.</summary>
+    private static string GetDomain(string name)
+    {
+        var dot = name.IndexOf('.', StringComparison.Ordinal);
+        return dot > 0 ? name[dot..] : "";
+    }
 }
 
 /// <summary>One measurement of every member.</summary>

@@ -24,9 +24,11 @@ internal static class MissingMetricsNotes
             .. Describe("Only one sample from {0}. Rates and latencies need two.", c => hasWindow && c.Metrics?.Window == TimeSpan.Zero),
         ];
 
-        string[] Describe(string format, Func<MemberColumn, bool> applies) =>
-            columns.Where(applies).Select(c => c.Heading.Name).ToList() is { Count: > 0 } names
-                ? [string.Format(CultureInfo.InvariantCulture, format, FormatNames(names))] : [];
+        string[] Describe(string format, Func<MemberColumn, bool> applies)
+        {
+            var names = columns.Where(applies).Select(c => c.Heading.Name).ToList();
+            return names.Count > 0 ? [string.Format(CultureInfo.InvariantCulture, format, FormatNames(names))] : [];
+        }
     }
 
     private static IEnumerable<string> DescribeErrors(IEnumerable<MemberColumn> columns)
@@ -38,14 +40,25 @@ internal static class MissingMetricsNotes
             : notes.Append($"No metrics from {FormatNames([.. groups.Skip(MaxNotes).SelectMany(names => names)])}: other errors.");
     }
 
-    // If the client port fails as well, the metrics URL is not the problem.
-    private static string Explain(MemberColumn column, MemberMetricsError error) =>
-        $"{UntrustedText.Sanitize(error.Message).TrimEnd('.')}."
-            + (column.Endpoint.Traits is { HasNoResponse: true } or { IsDisconnected: true } ? ""
-                : !error.IsTimeout ? $" To read them, {Fix}"
-                : column.Endpoint.State == EndpointState.WriteStalled
-                    ? " The member may be overloaded, or the metrics may be waiting for a backend commit on a slow or hung disk."
-                : $" The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}");
+    private static string Explain(MemberColumn column, MemberMetricsError error)
+    {
+        var message = $"{UntrustedText.Sanitize(error.Message).TrimEnd('.')}.";
+
+        // If the client port fails as well, the metrics URL is not the problem.
+        if (column.Endpoint.Traits.HasNoResponse || column.Endpoint.Traits.IsDisconnected)
+        {
+            return message;
+        }
+
+        if (!error.IsTimeout)
+        {
+            return $"{message} To read them, {Fix}";
+        }
+
+        return column.Endpoint.State == EndpointState.WriteStalled
+            ? $"{message} The member may be overloaded, or the metrics may be waiting for a backend commit on a slow or hung disk."
+            : $"{message} The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}";
+    }
 
     private static string FormatNames(List<string> names) =>
         DisplayFormat.JoinNames(names.Count > MaxNames ? [.. names.Take(MaxNames), $"{names.Count - MaxNames} more"] : names);

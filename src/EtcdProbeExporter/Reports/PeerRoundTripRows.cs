@@ -23,7 +23,8 @@ internal static class PeerRoundTripRows
         (metrics?.PeerRoundTrips ?? []).Where(peer => view.MemberList?.Any(m => m.Id == peer.PeerId) != false);
 
     /// <summary>Returns the slowest link. A value from the window is preferred, because a value since the start may be long past.</summary>
-    private static PeerRoundTrip? FindSlowest(IEnumerable<PeerRoundTrip> peers) => peers.MaxBy(p => (!p.IsSinceStart, p.Latency.P99));
+    private static PeerRoundTrip? FindSlowest(IEnumerable<PeerRoundTrip> peers) =>
+        peers.OrderBy(p => p.IsSinceStart).ThenByDescending(p => p.Latency.P99).FirstOrDefault();
 
     public static IReadOnlyList<MemberMetricsRow> Create(IReadOnlyList<MemberColumn> columns, Diagnosis diagnosis)
     {
@@ -37,12 +38,16 @@ internal static class PeerRoundTripRows
         }
 
         var columnIds = columns.Select(c => c.Id).ToList();
-        return
-        [
-            .. allLinks.OrderByDescending(link => link.Latency.P99).Select(link => link.PeerId).Distinct().Take(MemberColumn.MaxColumns)
-                .OrderBy(id => columnIds.IndexOf(id) is >= 0 and var index ? index : columnIds.Count).ThenBy(id => id)
-                .Select(CreatePeerRow),
-        ];
+        var slowestPeers = allLinks.OrderByDescending(link => link.Latency.P99).Select(link => link.PeerId)
+            .Distinct().Take(MemberColumn.MaxColumns);
+        return [.. slowestPeers.OrderBy(GetPosition).ThenBy(id => id).Select(CreatePeerRow)];
+
+        // The rows have the order of the columns. Peers without a column come last.
+        int GetPosition(ulong id)
+        {
+            var index = columnIds.IndexOf(id);
+            return index >= 0 ? index : columnIds.Count;
+        }
 
         MemberMetricsRow CreatePeerRow(ulong id)
         {
@@ -56,18 +61,24 @@ internal static class PeerRoundTripRows
     /// <summary>Links between zones always differ, so on a healthy cluster only an exceeded threshold counts.</summary>
     private static bool Differ(List<PeerRoundTrip> links, Diagnosis diagnosis)
     {
-        var (fastest, slowest) = (links.Min(link => link.Latency.P99), links.Max(link => link.Latency.P99));
+        var fastest = links.Min(link => link.Latency.P99);
+        var slowest = links.Max(link => link.Latency.P99);
         return links.Select(diagnosis.Thresholds.EvaluatePeerRoundTrip).Distinct().Count() > 1
             || (!diagnosis.IsAllClear && slowest >= fastest * DifferenceFactor && slowest - fastest >= MinDifference);
     }
 
     /// <summary>A value since the start is highlighted only during a problem. A short check often has no other evidence.</summary>
-    private static TableCell CreateCell(PeerRoundTrip? link, Diagnosis diagnosis) =>
-        link?.Latency.P99 is not { } p99 ? MemberMetricsRow.Unknown : new(
-            DisplayFormat.FormatLatency(p99) + (link.IsSinceStart ? SinceStartMarker : ""),
-            diagnosis.IsAllClear ? diagnosis.Thresholds.EvaluatePeerRoundTrip(link)
-                : diagnosis.Thresholds.PeerRoundTrip.Evaluate(link.Latency))
+    private static TableCell CreateCell(PeerRoundTrip? link, Diagnosis diagnosis)
+    {
+        if (link?.Latency.P99 is not { } p99)
         {
-            IsSinceStart = link.IsSinceStart,
-        };
+            return MemberMetricsRow.Unknown;
+        }
+
+        var text = DisplayFormat.FormatLatency(p99) + (link.IsSinceStart ? SinceStartMarker : "");
+        var level = diagnosis.IsAllClear
+            ? diagnosis.Thresholds.EvaluatePeerRoundTrip(link)
+            : diagnosis.Thresholds.PeerRoundTrip.Evaluate(link.Latency);
+        return new(text, level) { IsSinceStart = link.IsSinceStart };
+    }
 }

@@ -15,15 +15,20 @@ internal static class RaftLagRow
         var writesPerSecond = columns.Max(c => c.Metrics?.WritesPerSecond);
         return new(
             "Raft entries behind",
-            [
-                .. columns.Zip(samples, (c, sample) => sample is null || writesPerSecond is not { } rate ? MemberMetricsRow.Unknown
-                    : CreateCell(c.Heading.IsLeader ? 0 : GetLag(sample, samples.OfType<StatusSample>(), rate), rate)),
-            ],
+            [.. columns.Zip(samples, CreateCell)],
             "Raft entries behind: normal is under a second of writes. A member falls behind if its disk, CPU or peer link is too slow.");
-    }
 
-    private static TableCell CreateCell(double lag, double writesPerSecond) =>
-        new($"{lag:0}", lag >= Math.Max(MinLag, writesPerSecond) ? Severity.Warning : null);
+        TableCell CreateCell(MemberColumn column, StatusSample? sample)
+        {
+            if (sample is null || writesPerSecond is not { } rate)
+            {
+                return MemberMetricsRow.Unknown;
+            }
+
+            var lag = column.Heading.IsLeader ? 0 : GetLag(sample, samples.OfType<StatusSample>(), rate);
+            return new($"{lag:0}", lag >= Math.Max(MinLag, rate) ? Severity.Warning : null);
+        }
+    }
 
     /// <summary>The members are not sampled at the same moment, so the entries written between two samples are subtracted.</summary>
     private static double GetLag(StatusSample own, IEnumerable<StatusSample> all, double writesPerSecond) =>

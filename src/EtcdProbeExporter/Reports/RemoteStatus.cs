@@ -13,10 +13,16 @@ internal sealed record RemoteStatus(IReadOnlyList<RemoteStatus.Cluster> Clusters
     /// </summary>
     public Cluster? FindCluster(ClusterState state)
     {
-        var candidates =
-            Clusters.Where(c => c.ClusterId is { } id && state.View.MainClusterId is { } localId ? id.Value == localId : SharesEndpoint(c))
-            .ToList();
-        return candidates.Count == 1 ? candidates[0] : candidates.Find(SharesEndpoint) ?? candidates.Find(c => c.Name == state.Name);
+        var candidates = Clusters.Where(IsCandidate).ToList();
+        if (candidates.Count == 1)
+        {
+            return candidates[0];
+        }
+
+        return candidates.Find(SharesEndpoint) ?? candidates.Find(c => c.Name == state.Name);
+
+        bool IsCandidate(Cluster cluster) =>
+            cluster.ClusterId is { } id && state.View.MainClusterId is { } localId ? id.Value == localId : SharesEndpoint(cluster);
 
         bool SharesEndpoint(Cluster cluster) => cluster.Endpoints.Any(e => state.FindEndpoint(e.Endpoint) is not null);
     }

@@ -49,7 +49,10 @@ internal static class StatusTextFormatter
         if (report.Upgrade is { } upgrade)
         {
             WriteUpgrade(text, upgrade, useColor, width);
-            _ = report.Diagnosis.Findings.Count > 0 ? text.Append('\n') : text;
+            if (report.Diagnosis.Findings.Count > 0)
+            {
+                text.Append('\n');
+            }
         }
 
         if (report.Upgrade is null || report.Diagnosis.Findings.Count > 0)
@@ -86,16 +89,38 @@ internal static class StatusTextFormatter
 
         void WriteTable(EndpointTable table) => TextTableWriter.Write(text, table, width, StyleCell);
 
-        string StyleCell(string cell, Severity? level, bool isHeading) =>
-            isHeading ? Colorize(Bold, cell, useColor) : level is { } severity ? Colorize(GetColor(severity), cell, useColor) : cell;
+        string StyleCell(string cell, Severity? level, bool isHeading)
+        {
+            if (isHeading)
+            {
+                return Colorize(Bold, cell, useColor);
+            }
+
+            return level is { } severity ? Colorize(GetColor(severity), cell, useColor) : cell;
+        }
     }
 
     /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
-    private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident) =>
-        (incident?.Sentence ?? report.Headline) is { } sentence ? StatusWording.LeadWithDataEvidence(sentence, report.Diagnosis)
-            : report.Diagnosis.MostUrgent is { } urgent ? $"{(urgent.Cause!.IsDegradation ? urgent.Summary : urgent.Text)}."
-            : StatusWording.FindNotice(report.Diagnosis) is { } notice ? $"{notice.Summary}."
-            : DisplayFormat.FormatClusterSummary(report.Diagnosis);
+    private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident)
+    {
+        var diagnosis = report.Diagnosis;
+        if ((incident?.Sentence ?? report.Headline) is { } sentence)
+        {
+            return StatusWording.LeadWithDataEvidence(sentence, diagnosis);
+        }
+
+        if (diagnosis.MostUrgent is { } urgent)
+        {
+            return urgent.Cause!.IsDegradation ? $"{urgent.Summary}." : $"{urgent.Text}.";
+        }
+
+        if (StatusWording.FindNotice(diagnosis) is { } notice)
+        {
+            return $"{notice.Summary}.";
+        }
+
+        return DisplayFormat.FormatClusterSummary(diagnosis);
+    }
 
     private static void WriteFindings(
         StringBuilder text, Diagnosis diagnosis, bool useColor, int width, ClusterConfiguration? cluster)
@@ -141,14 +166,18 @@ internal static class StatusTextFormatter
 
     private static void WriteUpgrade(StringBuilder text, UpgradePlan upgrade, bool useColor, int width)
     {
-        text.Append(Colorize(Bold, upgrade.IsReady ? "READY" : "NOT READY", useColor)).Append(" ".PadLeft(upgrade.IsReady ? 5 : 1))
+        var status = upgrade.IsReady ? "READY" : "NOT READY";
+        text.Append(Colorize(Bold, status, useColor)).Append(' ', Indent.Length - status.Length)
             .Append(TextWrapper.Wrap(upgrade.Summary, Indent.Length, Indent, width));
         text.Append(Indent).Append(upgrade.GuideUrl).Append('\n');
         foreach (var advice in upgrade.Advice.OrderByDescending(advice => advice.IsBlocker))
         {
-            text.Append(Colorize(advice.IsBlocker ? Red : Green, advice.IsBlocker ? "BLOCKER " : "note    ", useColor)).Append("  ")
-                .Append(TextWrapper.Wrap(advice.Text, Indent.Length, Indent, width));
-            _ = advice.Source is null || advice.Source == upgrade.GuideUrl ? text : text.Append(Indent).Append(advice.Source).Append('\n');
+            var label = advice.IsBlocker ? Colorize(Red, "BLOCKER ", useColor) : Colorize(Green, "note    ", useColor);
+            text.Append(label).Append("  ").Append(TextWrapper.Wrap(advice.Text, Indent.Length, Indent, width));
+            if (advice.Source is not null && advice.Source != upgrade.GuideUrl)
+            {
+                text.Append(Indent).Append(advice.Source).Append('\n');
+            }
         }
     }
 

@@ -25,11 +25,17 @@ internal static class StatusWording
     /// <summary>
     /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. Null if there is no problem.
     /// </summary>
-    public static string? GetProblem(ClusterReport report) =>
-        report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident)
-            ? LeadWithDataEvidence(incident.Sentence, report.Diagnosis)
-            : (report.Diagnosis.MostUrgent ?? FindNotice(report.Diagnosis)
-                ?? report.Diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info))?.Summary;
+    public static string? GetProblem(ClusterReport report)
+    {
+        var diagnosis = report.Diagnosis;
+        if (report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident))
+        {
+            return LeadWithDataEvidence(incident.Sentence, diagnosis);
+        }
+
+        var finding = diagnosis.MostUrgent ?? FindNotice(diagnosis) ?? diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info);
+        return finding?.Summary;
+    }
 
     /// <summary>Puts a consistency violation before the headline of an incident. It is not a fault, so no incident names it.</summary>
     public static string LeadWithDataEvidence(string headline, Diagnosis diagnosis) =>

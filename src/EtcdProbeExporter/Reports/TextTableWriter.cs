@@ -42,9 +42,12 @@ internal static class TextTableWriter
             }
         }
 
-        int MeasureColumn(int column) => rows.Max(r => r[column].Text.Length) is > 0 and var maxLength
-            ? Math.Max(maxLength, Math.Min(maxWidth.Heading, headings[column].Text.Length))
-            : 0;
+        int MeasureColumn(int column)
+        {
+            var cellWidth = rows.Max(r => r[column].Text.Length);
+            var headingWidth = Math.Min(maxWidth.Heading, headings[column].Text.Length);
+            return cellWidth > 0 ? Math.Max(cellWidth, headingWidth) : 0;
+        }
 
         void WriteRow(IReadOnlyList<TableCell> rowCells, List<int> columns, bool isHeading)
         {
@@ -55,8 +58,12 @@ internal static class TextTableWriter
                 for (var i = 0; i <= last; i++)
                 {
                     var text = line < cells[i].Count ? cells[i][line] : "";
-                    output.Append(styleCell(i == last ? text : text.PadRight(widths[columns[i]]), rowCells[columns[i]].Level, isHeading))
-                        .Append(i == last ? "" : Gap);
+                    var padded = i == last ? text : text.PadRight(widths[columns[i]]);
+                    output.Append(styleCell(padded, rowCells[columns[i]].Level, isHeading));
+                    if (i < last)
+                    {
+                        output.Append(Gap);
+                    }
                 }
 
                 output.Append('\n');
@@ -66,13 +73,15 @@ internal static class TextTableWriter
 
     private static IEnumerable<List<int>> SplitIntoBlocks(List<int> columns, List<int> widths, int width)
     {
-        var (block, used) = (new List<int> { columns[0] }, widths[columns[0]]);
+        List<int> block = [columns[0]];
+        var used = widths[columns[0]];
         foreach (var column in columns.Skip(1))
         {
             if (used + Gap.Length + widths[column] > width)
             {
                 yield return block;
-                (block, used) = ([columns[0]], widths[columns[0]]);
+                block = [columns[0]];
+                used = widths[columns[0]];
             }
 
             block.Add(column);
@@ -87,13 +96,24 @@ internal static class TextTableWriter
     {
         while (text.Length > width)
         {
-            var end = text.AsSpan(0, width).LastIndexOfAny(" .,-") + 1;
-            var parenthesis = text.AsSpan(0, width).LastIndexOf(" (") + 1;
-            end = parenthesis > 0 ? parenthesis : end > width / 2 ? end : width;
+            var end = FindLineEnd(text, width);
             yield return text[..end].TrimEnd();
             text = text[end..].TrimStart();
         }
 
         yield return text;
+    }
+
+    private static int FindLineEnd(string text, int width)
+    {
+        var line = text.AsSpan(0, width);
+        var beforeParenthesis = line.LastIndexOf(" (") + 1;
+        if (beforeParenthesis > 0)
+        {
+            return beforeParenthesis;
+        }
+
+        var afterSeparator = line.LastIndexOfAny(" .,-") + 1;
+        return afterSeparator > width / 2 ? afterSeparator : width;
     }
 }
