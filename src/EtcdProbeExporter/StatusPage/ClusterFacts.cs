@@ -34,22 +34,28 @@ internal static class ClusterFacts
             return new(Label, Unknown, Note: "no member is probed directly");
         }
 
-        string[] history =
-        [
-            state.LeaderSince is { } since ? $"since {TimeFormat.FormatRecent(since, state.TakenAt)}" : "",
-            state.PreviousLeader is { } previous ? $"previously {MemberNames.Format(previous, view.MemberList)}" : "",
-        ];
+        var since = state.LeaderSince is { } at ? $"since {TimeFormat.FormatRecent(at, state.TakenAt)}" : "";
+        var previously = state.PreviousLeader is { } previous ? $"previously {MemberNames.Format(previous, view.MemberList)}" : "";
+        string[] history = [since, previously];
         var note = string.Join(", ", history.Where(part => part.Length > 0));
-        return view.Leader is { } leader ? new(Label, MemberNames.Format(leader, view.MemberList), Note: note)
-            : view.HasLeader == false ? new(Label, "None", Severity.Critical, note)
-            : new(Label, Unknown, Note: note);
+        if (view.Leader is { } leader)
+        {
+            return new(Label, MemberNames.Format(leader, view.MemberList), Note: note);
+        }
+
+        return view.HasLeader == false ? new(Label, "None", Severity.Critical, note) : new(Label, Unknown, Note: note);
     }
 
     private static LabeledValue CreateFailureTolerance(ClusterView view)
     {
         const string Label = "Failure tolerance";
         var voters = view.Voters?.Count;
-        var note = voters is null ? "" : $"{voters} voting {(voters == 1 ? "member" : "members")}";
+        var note = voters switch
+        {
+            null => "",
+            1 => "1 voting member",
+            _ => $"{voters} voting members",
+        };
         return view.FailureTolerance switch
         {
             null => new(Label, Unknown, Note: note),

@@ -41,12 +41,19 @@ internal static class ClusterSection
         html.AddLiteral("</section>\n");
     }
 
-    public static string GetCssClass(Diagnosis diagnosis) => diagnosis.IsAllClear ? "ok"
-        : diagnosis.IsHealthy ? StatusWording.Notice
-        : diagnosis.Findings[0].Level == Severity.Critical ? "critical" : "warning";
+    public static string GetCssClass(Diagnosis diagnosis) => diagnosis switch
+    {
+        { IsAllClear: true } => "ok",
+        { IsHealthy: true } => StatusWording.Notice,
+        _ => diagnosis.Findings[0].Level == Severity.Critical ? "critical" : "warning",
+    };
 
-    public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis.IsAllClear ? "healthy"
-        : diagnosis.IsHealthy ? StatusWording.Notice : diagnosis.Findings[0].Level.Label();
+    public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis switch
+    {
+        { IsAllClear: true } => "healthy",
+        { IsHealthy: true } => StatusWording.Notice,
+        _ => diagnosis.Findings[0].Level.Label(),
+    };
 
     /// <summary>Writes the main problem and the first step. An incident that is recovering appears only in the list of incidents.</summary>
     private static void WriteFirstStep(HtmlBuilder html, ClusterReport report)
@@ -61,7 +68,8 @@ internal static class ClusterSection
         html.Add($"<p class=\"sentence\">{StatusWording.GetProblem(report)}</p>\n");
         if (diagnosis.FirstStep is { } step)
         {
-            html.Add($"<p class=\"now\"><strong>First step:</strong> {step.Text[..^(step.Command?.Length ?? 0)]}</p>\n");
+            var textBeforeCommand = step.Text[..^(step.Command?.Length ?? 0)];
+            html.Add($"<p class=\"now\"><strong>First step:</strong> {textBeforeCommand}</p>\n");
             if (step.Command is { } command)
             {
                 html.Add($"<pre>{command}</pre>\n");
@@ -86,15 +94,17 @@ internal static class ClusterSection
     /// </summary>
     private static void WriteFailures(HtmlBuilder html, ClusterState state)
     {
-        var failures = state.Endpoints
-            .SelectMany(e => e.Probes.Operations.Select(o => (Endpoint: e.Label, o.Operation, o.RecentResults)))
+        var operations = state.Endpoints
+            .SelectMany(e => e.Probes.Operations.Select(o => (Endpoint: e.Label, o.Operation, o.RecentResults)));
+        var failedProbes = operations
             .SelectMany(o => o.RecentResults.Where(p => p.Failure is not null).Select((p, i) => (
                 o.Endpoint,
                 o.Operation,
                 Probe: p,
                 // If the oldest retained probe failed, earlier probes may have failed too.
                 MayHaveStartedEarlier: i == 0 && o.RecentResults.Count == OperationState.MaxRecentResults
-                    && o.RecentResults[0].Failure is not null)))
+                    && o.RecentResults[0].Failure is not null)));
+        var failures = failedProbes
             .GroupBy(f => (f.Endpoint, f.Operation, f.Probe.Failure))
             .OrderByDescending(g => g.Max(f => f.Probe.EndedAtUtc))
             .Take(MaxFailureRows)
@@ -111,7 +121,8 @@ internal static class ClusterSection
         foreach (var group in failures)
         {
             var (endpoint, operation, reason) = group.Key;
-            var (first, last) = (group.MinBy(f => f.Probe.EndedAtUtc), group.MaxBy(f => f.Probe.EndedAtUtc).Probe);
+            var first = group.MinBy(f => f.Probe.EndedAtUtc);
+            var last = group.MaxBy(f => f.Probe.EndedAtUtc).Probe;
             html.Add(
                 $"<tr><th data-of=\"Endpoint\">{endpoint}</th><td data-of=\"Operation\">{DisplayFormat.FormatOperation(operation)}</td>");
             html.Add($"<td data-of=\"Reason\">{(reason is { } failureReason ? DisplayFormat.FormatReason(failureReason) : "")}</td>");

@@ -43,7 +43,9 @@ internal static partial class EndpointSection
         var row = EndpointTable.CreateProbeRow(endpoint, cluster.Diagnosis);
         var level = EndpointTable.GetSeverity(endpoint, cluster.Diagnosis);
         var isDegraded = cluster.Diagnosis.IsDegraded(endpoint);
-        var (address, name, cssClass) = (row[0].Text, row[1].Text, SeverityStyle.GetCssClass(level));
+        var address = row[0].Text;
+        var name = row[1].Text;
+        var cssClass = SeverityStyle.GetCssClass(level);
         html.Add($"<tbody data-level=\"{cssClass}\"><tr><th scope=\"row\"><strong>{(name.Length > 0 ? name : address)}</strong>");
         if (GetRole(endpoint, cluster.State) is { } role)
         {
@@ -72,10 +74,10 @@ internal static partial class EndpointSection
             return;
         }
 
-        var cells =
-            new[] { ProbeOperation.Put, ProbeOperation.Get }.Select(kind => probes.Operations.FirstOrDefault(o => o.Operation == kind))
-            .Select(
-                o => new TableCell(DisplayFormat.FormatInFlightOrLatest(o), o?.Last is { Succeeded: false } ? Severity.Critical : null));
+        ProbeOperation[] kinds = [ProbeOperation.Put, ProbeOperation.Get];
+        var operations = kinds.Select(kind => probes.Operations.FirstOrDefault(o => o.Operation == kind));
+        var cells = operations.Select(
+            o => new TableCell(DisplayFormat.FormatInFlightOrLatest(o), o?.Last is { Succeeded: false } ? Severity.Critical : null));
         html.AddLiteral("<tbody><tr><th scope=\"row\"><strong>Cluster probe</strong><small>with failover</small></th>")
             .AddLiteral("<td class=\"state\"></td>");
         WriteResults(html, cells.Concat(Enumerable.Repeat(new TableCell(""), OperationColumns.Length)), probes.Operations, thresholds);

@@ -16,7 +16,9 @@ internal static class IncidentChart
 
     public static void Write(HtmlBuilder html, Incident incident, DateTimeOffset now)
     {
-        var (from, to, formatTime) = (incident.Began, incident.Ended ?? now, TimeFormat.CreateIncidentFormatter(incident, now));
+        var from = incident.Began;
+        var to = incident.Ended ?? now;
+        var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
         var changes = incident.Timeline.Where(e => e.Kind == EventKind.Leader && e.At >= from && e.At <= to).ToList();
         html.Add($"<div class=\"drawing\" id=\"{incident.Id}\">\n"); // A link to this ID expands the enclosing details element.
         foreach (var row in GetRows(incident, from, to).Take(MaxRows))
@@ -25,7 +27,8 @@ internal static class IncidentChart
             html.Add($"aria-label=\"{row.Name} over time\">");
             foreach (var band in row.Bands)
             {
-                var (x, end) = (GetX(band.From), GetX(band.To));
+                var x = GetX(band.From);
+                var end = GetX(band.To);
                 html.Add($"<rect class=\"{band.CssClass}\" x=\"{x}\" width=\"{Math.Max(1, end - x)}\" height=\"12\">");
                 html.Add($"<title>{row.Name}: {band.State} from {formatTime(band.From)} to {formatTime(band.To)}</title></rect>");
             }
@@ -73,7 +76,8 @@ internal static class IncidentChart
     /// </summary>
     private static void Backdate(List<TimelineEvent> changes, string healthyLabel, IEnumerable<Fault> faults)
     {
-        if (changes[0] is var first && first.Before == healthyLabel)
+        var first = changes[0];
+        if (first.Before == healthyLabel)
         {
             changes[0] = first with
             {
@@ -85,7 +89,8 @@ internal static class IncidentChart
     private static IEnumerable<Band> GetBands(
         List<TimelineEvent> changes, DateTimeOffset from, DateTimeOffset to, Func<string, string> getCssClass)
     {
-        var (at, state) = (from, changes[0].Before ?? "unknown");
+        var at = from;
+        var state = changes[0].Before ?? "unknown";
         foreach (var change in changes)
         {
             if (change.At > at && change.After != state)

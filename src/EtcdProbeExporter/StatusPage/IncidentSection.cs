@@ -22,13 +22,15 @@ internal static class IncidentSection
         html.AddLiteral("<h3>Incidents</h3>\n");
         foreach (var incident in report.Incidents.Reverse().Take(MaxIncidents))
         {
-            var (isOpen, isOngoing) = (incident.Ended is null, IncidentHeadline.HasOngoingFault(incident));
+            var isOpen = incident.Ended is null;
+            var isOngoing = IncidentHeadline.HasOngoingFault(incident);
             html.Add($"<details class=\"incident\" data-key=\"{incident.Id}\"").AddLiteral(isOpen ? " open" : "");
-            var (cssClass, statusLabel) = isOngoing ? (incident.Level, "ongoing") : ("ok", isOpen ? "recovering" : "resolved");
+            var cssClass = isOngoing ? incident.Level : "ok";
+            var statusLabel = GetStatusLabel(incident);
             html.Add($"><summary><span class=\"badge {cssClass}\">{statusLabel}</span> <span class=\"muted\">");
             var began = TimeFormat.FormatRecent(incident.Began, report.TakenAt);
-            html.Add(
-                $"{(incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, report.TakenAt)}" : $"since {began}")}");
+            var period = incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, report.TakenAt)}" : $"since {began}";
+            html.Add($"{period}");
             html.Add($"</span> {(isOngoing ? "" : incident.Sentence)}</summary>\n"); // An ongoing incident leads the cluster's section.
             LabeledValue.WriteList(html, "values", GetImpact(incident));
             IncidentChart.Write(html, incident, report.TakenAt);
@@ -46,11 +48,21 @@ internal static class IncidentSection
         }
     }
 
+    private static string GetStatusLabel(Incident incident)
+    {
+        if (incident.Ended is not null)
+        {
+            return "resolved";
+        }
+
+        return IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering";
+    }
+
     private static IEnumerable<LabeledValue> GetImpact(Incident incident)
     {
         var cost = incident.Cost;
         yield return new("Duration", IncidentDuration.Format(incident));
-        if (cost.NotWritableSeconds is > 0 and var seconds)
+        if (cost.NotWritableSeconds is { } seconds && seconds > 0)
         {
             yield return new("Cluster not writable", IncidentDuration.FormatOutage(incident, seconds));
         }
@@ -104,7 +116,8 @@ internal static class IncidentSection
         }
 
         html.AddLiteral("</ol>\n");
-        if (incident.Timeline.Count + incident.EventsLeftOut - MaxEvents is > 0 and var omittedCount)
+        var omittedCount = incident.Timeline.Count + incident.EventsLeftOut - MaxEvents;
+        if (omittedCount > 0)
         {
             var eventsUrl = $"api/v1/events?cluster={Uri.EscapeDataString(incident.Cluster)}";
             html.Add($"<p class=\"muted\">and {omittedCount} more: <a href=\"{eventsUrl}\">all events</a></p>\n");

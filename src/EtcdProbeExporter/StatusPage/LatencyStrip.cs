@@ -27,7 +27,8 @@ internal static class LatencyStrip
             return;
         }
 
-        var (probes, name) = (operation.RecentResults, DisplayFormat.FormatOperation(operation.Operation));
+        var probes = operation.RecentResults;
+        var name = DisplayFormat.FormatOperation(operation.Operation);
         html.Add($"<svg class=\"strip\" width=\"{Width}\" height=\"{Height}\" role=\"img\" ");
         html.Add($"aria-label=\"last {probes.Count} {name} probes, {probes.Count(p => p.Failure is not null)} failed\">");
         var left = Width - (probes.Count * BarWidth); // The latest probe is at the right edge.
@@ -45,12 +46,26 @@ internal static class LatencyStrip
     }
 
     // Each tenfold increase in latency adds 4.5 pixels. The lowest bar is 0.1 ms. Failures and 10 s have the full height.
-    private static int GetBarHeight(ProbeResult probe) => probe.Failure is not null
-        ? Height
-        : Math.Clamp((int)Math.Round((Math.Log10(Math.Max(probe.Duration.TotalMilliseconds, 0.1)) + 1) * 4.5) + 2, 2, Height);
+    private static int GetBarHeight(ProbeResult probe)
+    {
+        if (probe.Failure is not null)
+        {
+            return Height;
+        }
 
-    private static string GetCssClass(ProbeResult probe, Thresholds thresholds) =>
-        probe.Failure is not null ? "failed" : probe.Duration >= thresholds.SlowRequest ? "slow" : "ok";
+        var decades = Math.Log10(Math.Max(probe.Duration.TotalMilliseconds, 0.1)) + 1;
+        return Math.Clamp((int)Math.Round(decades * 4.5) + 2, 2, Height);
+    }
+
+    private static string GetCssClass(ProbeResult probe, Thresholds thresholds)
+    {
+        if (probe.Failure is not null)
+        {
+            return "failed";
+        }
+
+        return probe.Duration >= thresholds.SlowRequest ? "slow" : "ok";
+    }
 
     private static string FormatTooltip(ProbeOperation operation, ProbeResult probe) =>
         $"{probe.EndedAtUtc.UtcDateTime:HH:mm:ss} {DisplayFormat.FormatOperation(operation)} "

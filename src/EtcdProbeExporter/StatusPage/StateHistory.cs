@@ -29,12 +29,14 @@ internal static class StateHistory
             else if (change.Endpoint == label && change.Kind == EventKind.State)
             {
                 AddBand(change.At, isBeforeGap ? ParseState(change.After) : state);
-                (state, isBeforeGap) = (ParseState(change.Before), false);
+                state = ParseState(change.Before);
+                isBeforeGap = false;
             }
             else if (change.Endpoint == label && change.Kind == EventKind.Membership)
             {
                 AddBand(change.At, isBeforeGap ? EndpointState.Healthy : state);
-                (state, isBeforeGap) = (null, false); // The endpoint was not probed before this event.
+                state = null; // The endpoint was not probed before this event.
+                isBeforeGap = false;
             }
         }
 

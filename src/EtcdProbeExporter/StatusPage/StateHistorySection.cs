@@ -26,7 +26,8 @@ internal static class StateHistorySection
             return;
         }
 
-        var (from, to) = (cluster.TakenAt - Window, cluster.TakenAt);
+        var from = cluster.TakenAt - Window;
+        var to = cluster.TakenAt;
         var incidentCount = cluster.Incidents.Count(i => (i.Ended ?? to) >= from);
         var endpoints = cluster.State.Endpoints;
         var names = endpoints.Select(e => DisplayFormat.GetMemberName(e.Probes, cluster.State.View)).ToList();
@@ -73,7 +74,8 @@ internal static class StateHistorySection
 
     private static void WriteBand(HtmlBuilder html, string name, StateBand band, ClusterReport cluster)
     {
-        var (from, to) = (GetX(band.From), GetX(band.To));
+        var from = GetX(band.From);
+        var to = GetX(band.To);
         var cssClass = band.State is { } state ? SeverityStyle.GetCssClass(state, hasLeader: true) : "unknown";
         var width = IsHealthyOrUnknown(band) ? to - from : Math.Max(MinUnhealthyWidth, to - from);
         var incident = IsHealthyOrUnknown(band) ? null : cluster.Incidents.TakeLast(IncidentSection.MaxIncidents)

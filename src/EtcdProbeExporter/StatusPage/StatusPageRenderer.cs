@@ -137,8 +137,8 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
     private static string FormatTitle(IReadOnlyList<ClusterReport> clusters)
     {
         var unhealthy = clusters.Where(c => !c.Diagnosis.IsHealthy).Select(c => c.Name).ToList();
-        var (label, names) = unhealthy.Count > 0 ? ("PROBLEM", unhealthy)
-            : ("NOTICE", [.. clusters.Where(c => !c.Diagnosis.IsAllClear).Select(c => c.Name)]);
+        var label = unhealthy.Count > 0 ? "PROBLEM" : "NOTICE";
+        var names = unhealthy.Count > 0 ? unhealthy : clusters.Where(c => !c.Diagnosis.IsAllClear).Select(c => c.Name).ToList();
         return names.Count switch
         {
             0 => $"OK: {(clusters.Count == 1 ? clusters[0].Name : $"{clusters.Count} clusters")}",
