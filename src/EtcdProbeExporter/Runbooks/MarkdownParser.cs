@@ -46,11 +46,15 @@ internal static partial class MarkdownParser
                 remaining.TryDequeue(out _); // Skip the closing fence.
             }
 
-            blocks.Add(new MarkdownBlock(kind, kind == MarkdownBlockKind.Table ? [.. lines.Where(row => !IsDelimiterRow(row))] : lines)
+            if (kind == MarkdownBlockKind.Table)
             {
-                FirstNumber = kind == MarkdownBlockKind.NumberedList
-                    ? int.Parse(ItemNumberRegex().Match(line).Groups[1].Value, CultureInfo.InvariantCulture) : 1,
-            });
+                lines.RemoveAll(IsDelimiterRow);
+            }
+
+            var firstNumber = kind == MarkdownBlockKind.NumberedList
+                ? int.Parse(ItemNumberRegex().Match(line).Groups[1].Value, CultureInfo.InvariantCulture)
+                : 1;
+            blocks.Add(new MarkdownBlock(kind, lines) { FirstNumber = firstNumber });
         }
 
         return blocks;
@@ -76,15 +80,28 @@ internal static partial class MarkdownParser
             }
 
             end = match.Index + match.Length;
-            yield return match.Groups["code"] is { Success: true } code ? new MarkdownSpan(MarkdownSpanKind.Code, code.Value)
-                : match.Groups["bold"] is { Success: true } bold ? new MarkdownSpan(MarkdownSpanKind.Bold, bold.Value)
-                : CreateLink(match.Groups);
+            yield return CreateSpan(match.Groups);
         }
 
         if (end < line.Length)
         {
             yield return new MarkdownSpan(MarkdownSpanKind.Text, line[end..]);
         }
+    }
+
+    private static MarkdownSpan CreateSpan(GroupCollection groups)
+    {
+        if (groups["code"] is { Success: true } code)
+        {
+            return new MarkdownSpan(MarkdownSpanKind.Code, code.Value);
+        }
+
+        if (groups["bold"] is { Success: true } bold)
+        {
+            return new MarkdownSpan(MarkdownSpanKind.Bold, bold.Value);
+        }
+
+        return CreateLink(groups);
     }
 
     private static MarkdownSpan CreateLink(GroupCollection groups)

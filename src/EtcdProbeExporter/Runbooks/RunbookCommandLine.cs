@@ -17,11 +17,12 @@ internal static class RunbookCommandLine
     /// <param name="state">The state of the same cluster, which also includes discovered endpoints.</param>
     public static string Build(Finding finding, ClusterState state, ClusterConfiguration cluster)
     {
-        var (tls, addresses) = (cluster.Tls, state.Endpoints.Select(e => e.Probes.Address).ToList());
+        var tls = cluster.Tls;
+        var addresses = state.Endpoints.Select(e => e.Probes.Address).ToList();
 
         // If any TLS flag is given, an address without a scheme means https.
-        var isPlaintext = addresses.TrueForAll(a => !a.IsTls) && (tls.CaFile ?? tls.CertFile) is null && !tls.InsecureSkipVerify;
-        var endpoints = addresses.Select(a => (a.Name is null ? "" : $"{a.Name}=") + (isPlaintext ? a.Authority : a.ToString()));
+        var isPlaintext = addresses.TrueForAll(a => !a.IsTls) && tls.CaFile is null && tls.CertFile is null && !tls.InsecureSkipVerify;
+        var endpoints = addresses.Select(a => FormatEndpoint(a, isPlaintext));
         (string Flag, string? Value)[] flags =
         [
             (ClusterSettings.Endpoints.Flag!, string.Join(',', endpoints)),
@@ -36,5 +37,11 @@ internal static class RunbookCommandLine
             .Where(flag => flag.Value is not null).Select(flag => $" {flag.Flag} {flag.Value}");
         return $"etcd-probe-exporter runbook {finding.Runbook}{string.Concat(arguments)}"
             + (tls.InsecureSkipVerify ? $" {TlsSettings.InsecureSkipVerify.Flag}" : "");
+    }
+
+    private static string FormatEndpoint(EndpointAddress endpoint, bool isPlaintext)
+    {
+        var address = isPlaintext ? endpoint.Authority : endpoint.ToString();
+        return endpoint.Name is null ? address : $"{endpoint.Name}={address}";
     }
 }

@@ -91,15 +91,7 @@ internal sealed record RunbookContext
             User = cluster.Auth?.Username,
             KeyPrefix = cluster.Probe.KeyPrefix == ProbeAccess.Default.KeyPrefix ? null : cluster.Probe.KeyPrefix, // Flags cannot set it.
             One = cluster.Endpoints.Select(FormatAddress).FirstOrDefault(),
-            Concerned = endpoint is null ? null : new RunbookEndpoint
-            {
-                Label = endpoint.Label,
-                Address = FormatAddress(endpoint),
-                Node = endpoint.IsLoopback ? endpoint.Name ?? endpoint.Host : endpoint.Host,
-                Member = endpoint.Name ?? "",
-                Metrics = MetricsUrlTemplate.Resolve(cluster, endpoint).ToString(),
-                MetricsSocket = MetricsUrlTemplate.GetSocket(cluster, endpoint)?.Path,
-            },
+            Concerned = endpoint is null ? null : CreateConfiguredEndpoint(endpoint, cluster),
         };
         return context.WithCredentials(cluster);
     }
@@ -112,21 +104,16 @@ internal sealed record RunbookContext
     {
         var state = diagnosis.State;
         var affected = state.FindEndpoint(endpoint);
-        var namedMembers = state.View.MemberList is { Count: > 0 } list && list.All(m => m.Name.Length > 0 && m.PeerUrls.Count > 0)
-            && !list.Any(m => MemberNames.IsShared(m.Name, list)) ? list : [];
         var context = new RunbookContext
         {
             Cluster = state.Name,
             Endpoints = [.. state.Endpoints.Select(e => FormatAddress(e.Probes.Address))],
             User = state.Access.User,
             KeyPrefix = state.Access.KeyPrefix,
-            One = state.Endpoints.Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
-                .OrderByDescending(e => e.IsHealthy).ThenByDescending(e => e.Probes.Status!.RaftIndex)
-                .Select(e => FormatAddress(e.Probes.Address)).FirstOrDefault(),
+            One = FindSnapshotSource(state),
             Concerned = affected is null ? null : CreateEndpoint(affected, state, exporter),
             Order = GetRollingOrder(state),
-            InitialCluster = namedMembers.Count == 0
-                ? null : string.Join(',', namedMembers.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
+            InitialCluster = FormatInitialCluster(state.View),
             Exporter = exporter?.ToString().TrimEnd('/'),
             Notice = GetNotice(diagnosis, affected),
         };
@@ -149,9 +136,39 @@ internal sealed record RunbookContext
         HasUsers = HasUsers || cluster.Auth is not null,
     };
 
+    private static string? FindSnapshotSource(ClusterState state) => state.Endpoints
+        .Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
+        .OrderByDescending(e => e.IsHealthy)
+        .ThenByDescending(e => e.Probes.Status!.RaftIndex)
+        .Select(e => FormatAddress(e.Probes.Address))
+        .FirstOrDefault();
+
+    /// <summary>Returns null unless every member has a unique name and a peer URL.</summary>
+    private static string? FormatInitialCluster(ClusterView view)
+    {
+        if (view.MemberList is not { Count: > 0 } members
+            || members.Any(m => m.Name.Length == 0 || m.PeerUrls.Count == 0 || MemberNames.IsShared(m.Name, members)))
+        {
+            return null;
+        }
+
+        return string.Join(',', members.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}")));
+    }
+
+    private static RunbookEndpoint CreateConfiguredEndpoint(EndpointAddress endpoint, ClusterConfiguration cluster) => new()
+    {
+        Label = endpoint.Label,
+        Address = FormatAddress(endpoint),
+        Node = endpoint.IsLoopback ? endpoint.Name ?? endpoint.Host : endpoint.Host,
+        Member = endpoint.Name ?? "",
+        Metrics = MetricsUrlTemplate.Resolve(cluster, endpoint).ToString(),
+        MetricsSocket = MetricsUrlTemplate.GetSocket(cluster, endpoint)?.Path,
+    };
+
     private static RunbookEndpoint CreateEndpoint(EndpointHealth endpoint, ClusterState state, Uri? exporter)
     {
-        var (probes, view) = (endpoint.Probes, state.View);
+        var probes = endpoint.Probes;
+        var view = state.View;
         return new RunbookEndpoint
         {
             Label = probes.Address.Label,
@@ -193,16 +210,25 @@ internal sealed record RunbookContext
             return null;
         }
 
-        var abnormal = diagnosis.Findings.FirstOrDefault(f => affected is null ? f.IsNotice
-            : f.DegradedEndpoints.Contains(affected.Label) || (f.IsNotice && (f.Endpoint ?? affected.Label) == affected.Label));
-        return abnormal is not null ? $"The exporter currently reports: {abnormal.Text}."
-            : $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {diagnosis.State.Name}"}. "
-                + "Confirm that the alert is still firing before you act.";
+        var abnormal = affected is null
+            ? diagnosis.Findings.FirstOrDefault(f => f.IsNotice)
+            : diagnosis.Findings.FirstOrDefault(f => IsAbnormalFor(f, affected.Label));
+        if (abnormal is not null)
+        {
+            return $"The exporter currently reports: {abnormal.Text}.";
+        }
+
+        var subject = affected?.Label ?? $"cluster {diagnosis.State.Name}";
+        return $"The exporter currently reports no problems with {subject}. Confirm that the alert is still firing before you act.";
     }
 
-    private static bool RequiresNoAction(Diagnosis diagnosis, EndpointHealth? affected) => affected is null ? diagnosis.IsHealthy
-        : affected.IsHealthy
-            && diagnosis.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
+    /// <summary>Whether the finding reports the endpoint as degraded, or is a notice about the endpoint or the whole cluster.</summary>
+    private static bool IsAbnormalFor(Finding finding, string endpoint) =>
+        finding.DegradedEndpoints.Contains(endpoint) || (finding.IsNotice && (finding.Endpoint is null || finding.Endpoint == endpoint));
+
+    private static bool RequiresNoAction(Diagnosis diagnosis, EndpointHealth? affected) => affected is null
+        ? diagnosis.IsHealthy
+        : affected.IsHealthy && diagnosis.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
 
     // Without a scheme, etcdctl uses TLS only if it is given a certificate.
     private static string FormatAddress(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;

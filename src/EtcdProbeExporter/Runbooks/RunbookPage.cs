@@ -97,7 +97,7 @@ internal static class RunbookPage
                 case MarkdownBlockKind.Section or MarkdownBlockKind.Subsection:
                     var tag = kind == MarkdownBlockKind.Section ? "h2" : "h3";
                     html.Add($"<{tag} id=\"{MarkdownParser.GetAnchor(lines[0])}\">");
-                    WriteEach("", "", "", $"</{tag}>\n");
+                    WriteEach(listStart: "", itemStart: "", itemEnd: "", listEnd: $"</{tag}>\n");
                     break;
                 case MarkdownBlockKind.NumberedList:
                     html.Add($"<ol start=\"{block.FirstNumber}\">\n");
@@ -158,8 +158,16 @@ internal static class RunbookPage
         foreach (var (command, comment) in commands)
         {
             html.AddLiteral("<p>");
-            _ = command.Length > 0 ? html.Add($"<code>{command}</code>") : html;
-            _ = comment is not null ? html.Add($" <small>{comment}</small>") : html;
+            if (command.Length > 0)
+            {
+                html.Add($"<code>{command}</code>");
+            }
+
+            if (comment is not null)
+            {
+                html.Add($" <small>{comment}</small>");
+            }
+
             html.AddLiteral("</p>\n");
         }
 
@@ -180,8 +188,16 @@ internal static class RunbookPage
             html.AddLiteral(rowIndex == 0 ? "<thead><tr>" : "<tr>");
             foreach (var (column, cell) in row.Index())
             {
-                var name = rowIndex > 0 && column < rows[0].Count ? rows[0][column] : "";
-                _ = rowIndex == 0 ? html.AddLiteral("<th>") : html.Add($"<td data-of=\"{name}\"><span>");
+                if (rowIndex == 0)
+                {
+                    html.AddLiteral("<th>");
+                }
+                else
+                {
+                    var name = column < rows[0].Count ? rows[0][column] : "";
+                    html.Add($"<td data-of=\"{name}\"><span>");
+                }
+
                 writeCell(cell);
                 html.AddLiteral(rowIndex == 0 ? "</th>" : "</span></td>");
             }

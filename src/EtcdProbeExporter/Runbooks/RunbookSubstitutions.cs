@@ -103,16 +103,30 @@ internal sealed partial class RunbookSubstitutions
     }
 
     /// <summary>Substitutes values into inline code. An unknown value is left blank for the reader to type.</summary>
-    public string ExpandInlineCode(string text) => text.StartsWith("export ", StringComparison.Ordinal)
-        && AssignmentRegex().Match(text) is { Success: true } match && !_variables.ContainsKey(match.Groups["name"].Value)
-        && ExampleValueRegex().IsMatch(match.Groups["value"].Value)
-            ? $"export {match.Groups["name"].Value}="
-            : ExpandCommand(text).First();
+    public string ExpandInlineCode(string text)
+    {
+        if (text.StartsWith("export ", StringComparison.Ordinal) && AssignmentRegex().Match(text) is { Success: true } assignment)
+        {
+            var name = assignment.Groups["name"].Value;
+            if (!_variables.ContainsKey(name) && ExampleValueRegex().IsMatch(assignment.Groups["value"].Value))
+            {
+                return $"export {name}=";
+            }
+        }
+
+        return ExpandCommand(text).First();
+    }
 
     /// <summary>Quotes a value for a POSIX shell if needed. Returns null if it contains control characters or line separators.</summary>
-    public static string? ShellQuote(string value) => value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029') ? null
-        : ShellSafeRegex().IsMatch(value) ? value
-        : $"'{value.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    public static string? ShellQuote(string value)
+    {
+        if (value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029'))
+        {
+            return null;
+        }
+
+        return ShellSafeRegex().IsMatch(value) ? value : $"'{value.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    }
 
     private void SetPlaceholder(string placeholder, string? value)
     {

@@ -18,8 +18,12 @@ internal sealed class RunbookTextFormatter
     private readonly RunbookSubstitutions _values;
     private readonly int _width;
 
-    private RunbookTextFormatter(Runbook runbook, RunbookSubstitutions values, int width) =>
-        (_runbook, _values, _width) = (runbook, values, Math.Min(width, MaxWidth));
+    private RunbookTextFormatter(Runbook runbook, RunbookSubstitutions values, int width)
+    {
+        _runbook = runbook;
+        _values = values;
+        _width = Math.Min(width, MaxWidth);
+    }
 
     /// <param name="values">The cluster's values to substitute.</param>
     public static string Format(Runbook runbook, RunbookSubstitutions values, int width) =>
@@ -123,12 +127,18 @@ internal sealed class RunbookTextFormatter
     {
         var isLocal = link.Target.Length == 0;
         var heading = (isLocal ? _runbook : Runbook.Find(link.Target))?.FindHeading(link.Anchor);
-        string?[] parts =
-        [
-            isLocal || link.Target == link.Text ? null : $"runbook {link.Target}",
-            heading is null || heading.Equals(link.Text, StringComparison.OrdinalIgnoreCase) ? null : $"\"{heading}\"",
-        ];
-        var location = string.Join(", ", parts.OfType<string>());
+        var parts = new List<string>();
+        if (!isLocal && link.Target != link.Text)
+        {
+            parts.Add($"runbook {link.Target}");
+        }
+
+        if (heading is not null && !heading.Equals(link.Text, StringComparison.OrdinalIgnoreCase))
+        {
+            parts.Add($"\"{heading}\"");
+        }
+
+        var location = string.Join(", ", parts);
         return location.Length == 0 ? link.Text : $"{link.Text} ({location})";
     }
 
