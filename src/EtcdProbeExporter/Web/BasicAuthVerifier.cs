@@ -74,7 +74,8 @@ internal sealed class BasicAuthVerifier
         try
         {
             var text = Utf8.GetString(Convert.FromBase64String(encoded));
-            return text.IndexOf(':', StringComparison.Ordinal) is >= 0 and var colon ? (text[..colon], text[(colon + 1)..]) : null;
+            var colon = text.IndexOf(':', StringComparison.Ordinal);
+            return colon >= 0 ? (text[..colon], text[(colon + 1)..]) : null;
         }
         catch (Exception e) when (e is FormatException or DecoderFallbackException)
         {

@@ -55,12 +55,21 @@ internal sealed record HealthCheckResult(bool IsUsable, string Message)
         operation.Operation is ProbeOperation.Put or ProbeOperation.Get or ProbeOperation.GetLocal;
 
     private HealthCheckResult WithLatencyLimit(
-        IReadOnlyList<OperationSnapshot> operations, TimeSpan? maxLatency, ClusterProber? prober, EndpointAddress? endpoint) =>
-        IsUsable && maxLatency is { } limit
-        && operations.Where(IsClientRequest).Select(o => DescribeSlowRequest(o, prober?.FindOperation(endpoint, o.Operation), limit))
-            .OfType<string>().ToList() is { Count: > 0 } slow
+        IReadOnlyList<OperationSnapshot> operations, TimeSpan? maxLatency, ClusterProber? prober, EndpointAddress? endpoint)
+    {
+        if (!IsUsable || maxLatency is not { } limit)
+        {
+            return this;
+        }
+
+        var slow = operations.Where(IsClientRequest)
+            .Select(o => DescribeSlowRequest(o, prober?.FindOperation(endpoint, o.Operation), limit))
+            .OfType<string>()
+            .ToList();
+        return slow.Count > 0
             ? new HealthCheckResult(false, $"slower than max_latency ({DisplayFormat.FormatLatency(limit)}): {string.Join("; ", slow)}")
             : this;
+    }
 
     /// <summary>
     /// Describes the in-flight or latest request if it exceeds the limit. Both are read live, and in this order, so that a slow request
@@ -72,9 +81,12 @@ internal sealed record HealthCheckResult(bool IsUsable, string Message)
         var inFlight = live?.GetInFlightDuration() ?? operation.InFlightDuration;
         var recent = live?.GetRecentResults() ?? operation.RecentResults;
         var latest = operation.Last is not null && recent is [.., var newest] ? newest : operation.Last;
-        return inFlight > limit ? $"{name} in flight for {DisplayFormat.FormatLatency(inFlight)}"
-            : latest is { Duration: var duration } && duration > limit ? $"{name} took {DisplayFormat.FormatLatency(duration)}"
-            : null;
+        if (inFlight > limit)
+        {
+            return $"{name} in flight for {DisplayFormat.FormatLatency(inFlight)}";
+        }
+
+        return latest is { } result && result.Duration > limit ? $"{name} took {DisplayFormat.FormatLatency(result.Duration)}" : null;
     }
 
     private static string GetFailureReason(ClusterState state) =>

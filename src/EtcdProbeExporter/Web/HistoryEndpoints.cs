@@ -21,7 +21,7 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
 
     public Task HandleEventsAsync(HttpContext context) =>
         SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
-        new EventsDocument { Events = history.GetEvents(cluster, since) }, HistoryJson.Indented.EventsDocument));
+            new EventsDocument { Events = history.GetEvents(cluster, since) }, HistoryJson.Indented.EventsDocument));
 
     /// <summary>
     /// Responds with 200 if the cluster or endpoint is usable and within <c>?max_latency=</c>, and 503 otherwise. The body is a one-line
@@ -29,14 +29,16 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
     /// </summary>
     public Task HandleHealthAsync(HttpContext context)
     {
-        TimeSpan? maxLatency = null;
-        if (context.Request.Query.TryGetValue("max_latency", out var text) && (maxLatency = ParseMaxLatency(text.ToString())) is null)
+        var hasMaxLatency = context.Request.Query.TryGetValue("max_latency", out var text);
+        var maxLatency = hasMaxLatency ? ParseMaxLatency(text.ToString()) : null;
+        if (hasMaxLatency && maxLatency is null)
         {
             return HttpResponseExtensions.SendAsync(
                 context, StatusCodes.Status400BadRequest, "invalid max_latency parameter: expected a positive duration (500ms, 1.5s)\n");
         }
 
-        var (cluster, endpoint) = (context.Request.GetQueryValue("cluster"), context.Request.GetQueryValue("endpoint"));
+        var cluster = context.Request.GetQueryValue("cluster");
+        var endpoint = context.Request.GetQueryValue("endpoint");
         var clusters = exporter.GetClusterReports().Where(r => cluster is null || r.Name == cluster).Select(r => r.State).ToList();
         if (clusters.Count > 1 || (cluster is null && exporter.Shard.IsSharded)) // A shard may have a single cluster by chance.
         {
@@ -49,15 +51,21 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
             return ClusterNotFoundResponse.SendAsync(context, exporter.Shard, cluster);
         }
 
-        var match = clusters[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
-        var prober = exporter.FindProber(clusters[0].Name);
-        var health = endpoint is null ? HealthCheckResult.ForCluster(clusters[0], maxLatency, prober) : match is not null
-            ? HealthCheckResult.ForEndpoint(match, maxLatency, prober) : null;
-        return health is null
+        var state = clusters[0];
+        var prober = exporter.FindProber(state.Name);
+        if (endpoint is null)
+        {
+            return SendHealthAsync(context, HealthCheckResult.ForCluster(state, maxLatency, prober));
+        }
+
+        var match = state.Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
+        return match is null
             ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "endpoint not found\n")
-            : HttpResponseExtensions.SendAsync(
-                context, health.IsUsable ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable, health.Message + "\n");
+            : SendHealthAsync(context, HealthCheckResult.ForEndpoint(match, maxLatency, prober));
     }
+
+    private static Task SendHealthAsync(HttpContext context, HealthCheckResult health) => HttpResponseExtensions.SendAsync(
+        context, health.IsUsable ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable, health.Message + "\n");
 
     private static TimeSpan? ParseMaxLatency(string text) =>
         GoDuration.Parse(text) is (var limit, null) && limit > TimeSpan.Zero ? limit : null;
@@ -81,8 +89,13 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
             : HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, serialize(cluster, since));
     }
 
-    private DateTimeOffset? ParseSince(string text) =>
-        PrometheusDuration.Parse(text) is (var span, null) ? history.Now - span
-        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
-        : null;
+    private DateTimeOffset? ParseSince(string text)
+    {
+        if (PrometheusDuration.Parse(text) is (var span, null))
+        {
+            return history.Now - span;
+        }
+
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at : null;
+    }
 }

@@ -20,10 +20,14 @@ internal static class HttpRequestExtensions
         }
 
         var origin = request.Headers.Origin.ToString();
-        return origin.Length > 0
-            && !(Uri.TryCreate(origin, UriKind.Absolute, out var originUri)
-                && (IsSameAuthority(originUri.Authority, request.Host.Value)
-                    || IsSameAuthority(originUri.Authority, externalUrl?.Authority)));
+        if (origin.Length == 0)
+        {
+            return false;
+        }
+
+        var isSameOrigin = Uri.TryCreate(origin, UriKind.Absolute, out var originUri)
+            && (IsSameAuthority(originUri.Authority, request.Host.Value) || IsSameAuthority(originUri.Authority, externalUrl?.Authority));
+        return !isSameOrigin;
     }
 
     private static bool IsSameAuthority(string authority, string? host) =>

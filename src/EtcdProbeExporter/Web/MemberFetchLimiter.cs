@@ -34,7 +34,8 @@ internal sealed class MemberFetchLimiter
             if (!_limiters.TryGetValue((cluster, endpoint), out var limiter))
             {
                 RemoveIdleLimiters();
-                _limiters[(cluster, endpoint)] = limiter = new ConcurrencyLimiter(Options);
+                limiter = new ConcurrencyLimiter(Options);
+                _limiters[(cluster, endpoint)] = limiter;
             }
 
             return limiter.AcquireAsync(cancellationToken: cancellationToken);

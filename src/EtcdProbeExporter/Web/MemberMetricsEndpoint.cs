@@ -32,7 +32,8 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var (cluster, endpoint) = (context.Request.Query["cluster"].ToString(), context.Request.Query["endpoint"].ToString());
+        var cluster = context.Request.Query["cluster"].ToString();
+        var endpoint = context.Request.Query["endpoint"].ToString();
         if (exporter.FindClusterContext(cluster) is not { } clusterContext
             || exporter.GetClusterReports().FirstOrDefault(r => r.Name == cluster)?.State.FindEndpoint(endpoint) is not { } probed)
         {
@@ -73,8 +74,9 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
     /// <summary>Returns the timeout for the fetch, which is the scraper's timeout minus a margin.</summary>
     internal static TimeSpan GetTimeout(string header)
     {
-        if (!double.TryParse(header, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
-            || seconds is not (> 0 and < 3600))
+        var isValid = double.TryParse(header, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
+            && seconds is > 0 and < 3600;
+        if (!isValid)
         {
             return DefaultTimeout;
         }

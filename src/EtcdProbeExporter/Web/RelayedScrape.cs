@@ -22,9 +22,17 @@ internal sealed class RelayedScrape
     /// Returns a parser for the response, or null if it is not plain text or the history does not need it. A response that took longer than
     /// the exporter's own fetches may is not used either, because it is unknown when its values were read.
     /// </summary>
-    public static RelayedScrape? Start(MemberMetricsResponse response, MemberMetricsHistory history) =>
-        response.IsText && response.RespondedAt - response.RequestedAt <= MetricLineReader.FetchTimeout
-        && !(response.RequestedAt - history.Latest?.RequestedAt < MinSpacing) ? new() : null;
+    public static RelayedScrape? Start(MemberMetricsResponse response, MemberMetricsHistory history)
+    {
+        var isUsable = response.IsText && response.RespondedAt - response.RequestedAt <= MetricLineReader.FetchTimeout;
+        if (!isUsable)
+        {
+            return null;
+        }
+
+        var isTooSoon = history.Latest is { } latest && response.RequestedAt - latest.RequestedAt < MinSpacing;
+        return isTooSoon ? null : new RelayedScrape();
+    }
 
     public void Append(ReadOnlySpan<byte> block)
     {

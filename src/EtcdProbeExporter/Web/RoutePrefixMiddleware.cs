@@ -19,7 +19,8 @@ internal sealed class RoutePrefixMiddleware(PathString prefix)
         {
             if (rest.HasValue)
             {
-                (request.PathBase, request.Path) = (prefix, rest);
+                request.PathBase = prefix;
+                request.Path = rest;
                 return next(context);
             }
         }

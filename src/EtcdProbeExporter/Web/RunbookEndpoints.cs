@@ -58,7 +58,8 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     private static bool PrefersHtml(HttpRequest request)
     {
         var accepted = request.GetTypedHeaders().Accept;
-        return GetQuality("text/html") is > 0 and var html && html >= GetQuality("text/plain");
+        var htmlQuality = GetQuality("text/html");
+        return htmlQuality > 0 && htmlQuality >= GetQuality("text/plain");
 
         double GetQuality(string type) => accepted.Where(range => range.MediaType.Equals(type, StringComparison.OrdinalIgnoreCase))
             .Select(range => range.Quality ?? 1).DefaultIfEmpty(0).Max();
@@ -67,30 +68,29 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     private string RenderPage(string name, HttpRequest request)
     {
         var query = RunbookLink.GetQuery(request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
+        if (Runbook.Find(name) is { } runbook)
+        {
+            return RunbookPage.Render(runbook, new RunbookSubstitutions(CreateContext(name, request)), query);
+        }
 
         // Without a trailing slash, relative links in the index would resolve against the root instead of /runbooks/.
-        return Runbook.Find(name) is not { } runbook
-            ? RunbookPage.RenderIndex(query, request.Path.Value!.EndsWith("/runbooks", StringComparison.Ordinal) ? "runbooks/" : "")
-            : RunbookPage.Render(runbook, new RunbookSubstitutions(CreateContext(name, request)), query);
+        var linkPrefix = request.Path.Value!.EndsWith("/runbooks", StringComparison.Ordinal) ? "runbooks/" : "";
+        return RunbookPage.RenderIndex(query, linkPrefix);
     }
 
     private RunbookContext CreateContext(string name, HttpRequest request)
     {
-        var (cluster, endpoint) = (request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
+        var cluster = request.GetQueryValue("cluster");
+        var endpoint = request.GetQueryValue("endpoint");
         var reports = exporter.GetClusterReports();
         var hasSingleCluster = reports.Count == 1 && !exporter.Shard.IsSharded; // Otherwise, the alert may be about another shard's.
-        var matches = reports.Where(r => cluster is not null ? r.Name == cluster
-            : hasSingleCluster || r.State.FindEndpoint(endpoint) is not null).ToList();
+        var matches = cluster is not null
+            ? reports.Where(r => r.Name == cluster).ToList()
+            : reports.Where(r => hasSingleCluster || r.State.FindEndpoint(endpoint) is not null).ToList();
         if (matches is not [var report])
         {
             List<string> choices = [.. reports.Select(r => r.Name)];
-            return new RunbookContext
-            {
-                Choices = choices,
-                Notice = exporter.Shard.DescribeOtherOwner(cluster) is { } owner ? $"The endpoints are not filled in: {owner}."
-                    : choices.Count == 0 ? null
-                    : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {RunbookContext.FormatChoices(choices)}).",
-            };
+            return new RunbookContext { Choices = choices, Notice = ExplainMissingCluster(cluster, choices) };
         }
 
         var finding = FindActiveFinding(report.Diagnosis, name, endpoint);
@@ -103,6 +103,18 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             DoNow = finding?.StepText,
             DoNowCommand = finding?.Step?.Command,
         };
+    }
+
+    private string? ExplainMissingCluster(string? cluster, List<string> choices)
+    {
+        if (exporter.Shard.DescribeOtherOwner(cluster) is { } owner)
+        {
+            return $"The endpoints are not filled in: {owner}.";
+        }
+
+        return choices.Count == 0
+            ? null
+            : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {RunbookContext.FormatChoices(choices)}).";
     }
 
     /// <summary>

@@ -12,6 +12,10 @@ namespace EtcdProbeExporter.Web;
 internal static class ServerTlsOptions
 {
     private const string SubjectAlternativeNameOid = "2.5.29.17"; // RFC 5280 section 4.2.1.6
+    private const int EmailAddressTag = 1;
+    private const int DnsNameTag = 2;
+    private const int UriTag = 6;
+    private const int IPAddressTag = 7;
 
     private static readonly TlsCipherSuite[] Tls13CipherSuites =
     [
@@ -81,11 +85,11 @@ internal static class ServerTlsOptions
             while (names is { HasData: true })
             {
                 var tag = names.PeekTag();
-                if (tag.TagValue is 1 or 2 or 6)
+                if (tag.TagValue is EmailAddressTag or DnsNameTag or UriTag)
                 {
                     found.Add(names.ReadCharacterString(UniversalTagNumber.IA5String, tag));
                 }
-                else if (tag.TagValue == 7)
+                else if (tag.TagValue == IPAddressTag)
                 {
                     found.Add(new IPAddress(names.ReadOctetString(tag)).ToString());
                 }

@@ -23,7 +23,9 @@ internal sealed partial class WebConfigMonitor
     /// <param name="logger">Receives one message for each new version of the file.</param>
     public WebConfigMonitor(string path, Func<string, string> readFile, ILogger logger)
     {
-        (_path, _readFile, _logger) = (path, readFile, logger);
+        _path = path;
+        _readFile = readFile;
+        _logger = logger;
         (_current, _files, StartupErrors) = Load();
     }
 
@@ -54,7 +56,7 @@ internal sealed partial class WebConfigMonitor
         {
             Log.ReloadFailed(_logger, string.Join("; ", errors));
         }
-        else if (loaded.Tls is null != _current.Tls is null)
+        else if ((loaded.Tls is null) != (_current.Tls is null))
         {
             // Clients are configured for either HTTP or HTTPS. A mistake in the file must not cause passwords to be sent in plain text.
             Log.ReloadFailed(_logger, $"{_path}: enabling or disabling TLS requires a restart");
