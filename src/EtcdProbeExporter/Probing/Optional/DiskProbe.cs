@@ -38,9 +38,14 @@ internal sealed partial class DiskProbe(
     private long _writeStartedAt; // The start timestamp of the in-flight write, or 0 if there is none.
     private SyncedFile? _file; // Used by one write at a time.
 
-    public DiskSnapshot Current =>
-        Volatile.Read(ref _writeStartedAt) is not 0 and var startedAt
-            ? _snapshot with { InFlightDuration = time.GetElapsedTime(startedAt) } : _snapshot;
+    public DiskSnapshot Current
+    {
+        get
+        {
+            var startedAt = Volatile.Read(ref _writeStartedAt);
+            return startedAt == 0 ? _snapshot : _snapshot with { InFlightDuration = time.GetElapsedTime(startedAt) };
+        }
+    }
 
     public void Start() => _loopTask = RunAsync(_stopping.Token);
 

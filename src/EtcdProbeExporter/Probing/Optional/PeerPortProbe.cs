@@ -46,24 +46,28 @@ internal sealed class PeerPortProbe(ClusterContext cluster) : IClusterProbe
             }
         }
 
-        var (now, due) = (cluster.Time.Now(), new List<EndpointHealth>());
+        var now = cluster.Time.Now();
+        var due = new List<EndpointHealth>();
         foreach (var endpoint in state.Endpoints)
         {
             var isUnresponsive = endpoint is { State: EndpointState.Unresponsive, Probes.Kind: EndpointKind.Member or null };
-            if (!isUnresponsive && endpoint is not { Traits.IsUsable: true, Probes.Kind: EndpointKind.Member })
+            var isUsableMember = endpoint is { Traits.IsUsable: true, Probes.Kind: EndpointKind.Member };
+            if (!isUnresponsive && !isUsableMember)
             {
                 continue;
             }
 
-            var (last, reconnects) = (_entries.GetValueOrDefault(endpoint.Label), endpoint.Probes.ReconnectCount);
-            if (last is null || last.IsUnresponsive != isUnresponsive
-                || (isUnresponsive ? now - last.RequestedAt >= Interval : last.ReconnectCount != reconnects))
+            var last = _entries.GetValueOrDefault(endpoint.Label);
+            var reconnects = endpoint.Probes.ReconnectCount;
+            if (IsDue(last, isUnresponsive, reconnects, now))
             {
                 var isSameProcess = last?.ReconnectCount == reconnects;
                 _entries[endpoint.Label] = new Entry(now, isUnresponsive, reconnects)
                 {
                     HasResponded = isSameProcess && last!.HasResponded,
-                    Outcome = last?.IsUnresponsive == isUnresponsive ? GetOutcome(last, isSameProcess) : PortOutcome.Pending,
+                    Outcome = last is not null && last.IsUnresponsive == isUnresponsive
+                        ? GetOutcome(last, isSameProcess)
+                        : PortOutcome.Pending,
                     Certificate = isUnresponsive ? last?.Certificate : null,
                 };
                 due.Add(endpoint);
@@ -73,6 +77,16 @@ internal sealed class PeerPortProbe(ClusterContext cluster) : IClusterProbe
         return due;
     }
 
+    private static bool IsDue(Entry? last, bool isUnresponsive, int reconnects, Instant now)
+    {
+        if (last is null || last.IsUnresponsive != isUnresponsive)
+        {
+            return true;
+        }
+
+        return isUnresponsive ? now - last.RequestedAt >= Interval : last.ReconnectCount != reconnects;
+    }
+
     private async Task ProbeAsync(EndpointSnapshot endpoint, ClusterView view, CancellationToken cancellationToken)
     {
         if (!_entries.TryGetValue(endpoint.Address.Label, out var entry))
@@ -80,7 +94,8 @@ internal sealed class PeerPortProbe(ClusterContext cluster) : IClusterProbe
             return;
         }
 
-        var (url, sentAt) = (FindPeerUrl(endpoint, view), cluster.Time.Now());
+        var url = FindPeerUrl(endpoint, view);
+        var sentAt = cluster.Time.Now();
         var certificate = url is null ? null : await PeerCertificateProbe.FetchCertificateAsync(url, cluster, cancellationToken);
         var hasTimedOut = cluster.Time.Now() - sentAt >= PeerCertificateProbe.GetHandshakeTimeout(cluster) * TimedOutRatio;
 
@@ -88,29 +103,37 @@ internal sealed class PeerPortProbe(ClusterContext cluster) : IClusterProbe
         var updated = entry with
         {
             HasResponded = entry.HasResponded || certificate is not null,
-            Outcome = url is null ? PortOutcome.NotContacted
-                : certificate is not null ? PortOutcome.Responded
-                : hasTimedOut && entry.HasResponded ? PortOutcome.StoppedResponding
-                : PortOutcome.Failed,
+            Outcome = (url, certificate) switch
+            {
+                (null, _) => PortOutcome.NotContacted,
+                (_, not null) => PortOutcome.Responded,
+                _ => hasTimedOut && entry.HasResponded ? PortOutcome.StoppedResponding : PortOutcome.Failed,
+            },
             Certificate = entry.IsUnresponsive && certificate is { IsPeerAutoTls: false } ? certificate : null,
         };
         _entries.TryUpdate(endpoint.Address.Label, updated, entry);
     }
 
     /// <summary>Returns the endpoint with the outcome of the latest handshake, if it is unresponsive.</summary>
-    public EndpointSnapshot Attach(EndpointSnapshot endpoint) =>
-        _entries.GetValueOrDefault(endpoint.Address.Label) is not { IsUnresponsive: true, Outcome: not PortOutcome.NotContacted } entry
-            ? endpoint
-            : endpoint with
+    public EndpointSnapshot Attach(EndpointSnapshot endpoint)
+    {
+        var entry = _entries.GetValueOrDefault(endpoint.Address.Label);
+        if (entry is null || !entry.IsUnresponsive || entry.Outcome == PortOutcome.NotContacted)
+        {
+            return endpoint;
+        }
+
+        return endpoint with
+        {
+            Process = (endpoint.Process ?? new()) with
             {
-                Process = (endpoint.Process ?? new()) with
-                {
-                    PeerPort = GetOutcome(entry, isSameProcess: entry.ReconnectCount == endpoint.ReconnectCount),
-                },
-                OptionalResults = entry.Certificate is { } certificate
-                    ? endpoint.OptionalResults.With(new PeerCertificateResult(certificate))
-                    : endpoint.OptionalResults,
-            };
+                PeerPort = GetOutcome(entry, isSameProcess: entry.ReconnectCount == endpoint.ReconnectCount),
+            },
+            OptionalResults = entry.Certificate is { } certificate
+                ? endpoint.OptionalResults.With(new PeerCertificateResult(certificate))
+                : endpoint.OptionalResults,
+        };
+    }
 
     /// <summary>
     /// Returns the https peer URL of the endpoint's member, or null if it has none. A loopback URL of a remote member is ignored, because

@@ -24,15 +24,19 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
     public RaftTiming Timing { get; init; } = RaftTiming.Default;
 
     /// <summary>Selects the latest samples of the reporter. Returns null if they are outdated or the latest fetch failed.</summary>
-    public static PeerTrafficSamples? From(MemberMetricsHistory history, RaftTiming timing, Instant now) =>
-        history is { Error: null, Latest: { } latest } && now - latest.RequestedAt <= MaxAge
-            ? new([.. history.GetNewestFirst(GetSpacing(timing, latest.Status?.Leader ?? 0))
-                .TakeWhile(sample => sample.Status is not null).Take(MaxSamples).Reverse()
-                .Select(s => new PeerTrafficSample(s.RequestedAt, s.Status!.MemberId, s.Status.Leader, s.ReceivedFromPeers))])
-            {
-                Timing = timing,
-            }
-            : null;
+    public static PeerTrafficSamples? From(MemberMetricsHistory history, RaftTiming timing, Instant now)
+    {
+        if (history is not { Error: null, Latest: { } latest } || now - latest.RequestedAt > MaxAge)
+        {
+            return null;
+        }
+
+        var spacing = GetSpacing(timing, latest.Status?.Leader ?? 0);
+        var newestFirst = history.GetNewestFirst(spacing).TakeWhile(sample => sample.Status is not null).Take(MaxSamples);
+        var samples = newestFirst.Reverse()
+            .Select(s => new PeerTrafficSample(s.RequestedAt, s.Status!.MemberId, s.Status.Leader, s.ReceivedFromPeers));
+        return new PeerTrafficSamples([.. samples]) { Timing = timing };
+    }
 
     /// <summary>
     /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
