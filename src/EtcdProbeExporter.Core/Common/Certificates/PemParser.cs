@@ -95,9 +95,13 @@ internal static class PemParser
 
         var (all, _) = ParseCertificates(certificate);
         var algorithm = all is [var first, ..] ? first.PublicKey.Oid.Value : null;
-        return algorithm == Ed25519Oid
-            ? "Ed25519 keys are not supported by .NET; use ECDSA P-256 or RSA"
-            : IsValidKey(key.Text) ? $"the private key does not match the certificate in {certificate.Path} (different key type)"
+        if (algorithm == Ed25519Oid)
+        {
+            return "Ed25519 keys are not supported by .NET; use ECDSA P-256 or RSA";
+        }
+
+        return IsValidKey(key.Text)
+            ? $"the private key does not match the certificate in {certificate.Path} (different key type)"
             : $"the private key is invalid or truncated: {e.Message}";
     }
 

@@ -20,10 +20,13 @@ internal readonly partial record struct FileStatus(bool IsRegular, long Size)
     public static FileStatus? FromPath(string path)
     {
         Span<byte> status = stackalloc byte[256];
-        return OperatingSystem.IsLinux() && Statx(WorkingDirectoryDescriptor, path, 0, TypeAndSizeMask, status) == 0
-            ? new FileStatus(
-                (BitConverter.ToUInt16(status[ModeOffset..]) & FileTypeMask) == RegularFileType, BitConverter.ToInt64(status[SizeOffset..]))
-            : null;
+        if (!OperatingSystem.IsLinux() || Statx(WorkingDirectoryDescriptor, path, flags: 0, TypeAndSizeMask, status) != 0)
+        {
+            return null;
+        }
+
+        var fileType = BitConverter.ToUInt16(status[ModeOffset..]) & FileTypeMask;
+        return new FileStatus(IsRegular: fileType == RegularFileType, Size: BitConverter.ToInt64(status[SizeOffset..]));
     }
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]

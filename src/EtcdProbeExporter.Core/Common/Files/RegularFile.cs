@@ -21,7 +21,8 @@ internal static class RegularFile
         // The extra byte allows the end of the file to be detected without growing the buffer.
         var bytes = new byte[(int)Math.Min(stream.CanSeek ? stream.Length : 0, MaxSize) + 1];
         var length = 0;
-        while (stream.Read(bytes, length, bytes.Length - length) is > 0 and var read)
+        int read;
+        while ((read = stream.Read(bytes, length, bytes.Length - length)) > 0)
         {
             length += read;
             if (length > MaxSize)

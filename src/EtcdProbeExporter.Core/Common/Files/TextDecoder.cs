@@ -32,7 +32,8 @@ internal static class TextDecoder
         {
             if (bytes.StartsWith(candidate.Preamble))
             {
-                (encoding, preambleLength) = (candidate, candidate.Preamble.Length);
+                encoding = candidate;
+                preambleLength = candidate.Preamble.Length;
                 break;
             }
         }
@@ -40,15 +41,29 @@ internal static class TextDecoder
         try
         {
             var text = encoding.GetString(bytes[preambleLength..]);
-            return !text.Contains('\0', StringComparison.Ordinal) ? text
-                : throw new IOException("contains NUL characters (binary data, or UTF-16 without a byte order mark); save it as UTF-8");
+            if (text.Contains('\0', StringComparison.Ordinal))
+            {
+                throw new IOException("contains NUL characters (binary data, or UTF-16 without a byte order mark); save it as UTF-8");
+            }
+
+            return text;
         }
         catch (DecoderFallbackException e)
         {
             // Old CA bundles have Latin-1 comments between their PEM blocks. The blocks themselves are ASCII (RFC 7468).
-            return bytes.IndexOf("-----BEGIN "u8) >= 0 ? Encoding.Latin1.GetString(bytes) : throw new IOException(IsDer(bytes)
-                ? "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE"
-                : $"invalid {encoding.WebName.ToUpperInvariant()} {FormatPosition(bytes[..(preambleLength + Math.Max(0, e.Index))])}; {ConversionHint}");
+            if (bytes.IndexOf("-----BEGIN "u8) >= 0)
+            {
+                return Encoding.Latin1.GetString(bytes);
+            }
+
+            if (IsDer(bytes))
+            {
+                throw new IOException(
+                    "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE");
+            }
+
+            var position = FormatPosition(bytes[..(preambleLength + Math.Max(0, e.Index))]);
+            throw new IOException($"invalid {encoding.WebName.ToUpperInvariant()} {position}; {ConversionHint}");
         }
     }
 

@@ -37,10 +37,15 @@ internal sealed class CgroupCpuStat(TimeProvider time)
         select directory + "/cpu.stat";
 
     /// <summary>Parses the throttled time, summed over all CPUs. Returns null if the text has no valid throttling counter.</summary>
-    public static TimeSpan? Parse(ReadOnlySpan<byte> stat) =>
-        ParseField(stat, "throttled_usec "u8) is { } microseconds ? TimeSpan.FromMicroseconds(microseconds)
-        : ParseField(stat, "throttled_time "u8) is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1000)
-        : null;
+    public static TimeSpan? Parse(ReadOnlySpan<byte> stat)
+    {
+        if (ParseField(stat, "throttled_usec "u8) is { } microseconds)
+        {
+            return TimeSpan.FromMicroseconds(microseconds);
+        }
+
+        return ParseField(stat, "throttled_time "u8) is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1000) : null;
+    }
 
     /// <summary>Gets the total throttled time, or null if the cgroup has no CPU controller or the counter is unavailable.</summary>
     public TimeSpan? GetThrottledTime()
@@ -64,9 +69,14 @@ internal sealed class CgroupCpuStat(TimeProvider time)
         return _throttled;
     }
 
-    private static long? ParseField(ReadOnlySpan<byte> stat, ReadOnlySpan<byte> name) =>
-        stat.IndexOf(name) is >= 0 and var index && Utf8Parser.TryParse(stat[(index + name.Length)..], out long number, out _)
-            && number >= 0
-            ? number
-            : null;
+    private static long? ParseField(ReadOnlySpan<byte> stat, ReadOnlySpan<byte> name)
+    {
+        var index = stat.IndexOf(name);
+        if (index < 0 || !Utf8Parser.TryParse(stat[(index + name.Length)..], out long number, out _))
+        {
+            return null;
+        }
+
+        return number >= 0 ? number : null;
+    }
 }

@@ -51,10 +51,13 @@ internal sealed class CpuThrottlingTracker(TimeProvider time, Func<TimeSpan?> re
     {
         lock (_lock)
         {
-            return _latest is { } last && _windowSamples.TryPeek(out var first) && last.At - first.At is var elapsed
-                && elapsed >= Window / 5
-                ? Math.Min(1, (last.Total - first.Total) / elapsed)
-                : 0;
+            if (_latest is not { } last || !_windowSamples.TryPeek(out var first))
+            {
+                return 0;
+            }
+
+            var elapsed = last.At - first.At;
+            return elapsed >= Window / 5 ? Math.Min(1, (last.Total - first.Total) / elapsed) : 0;
         }
     }
 

@@ -24,10 +24,13 @@ internal sealed partial class MonotonicAlarm : IDisposable
     public MonotonicAlarm(TimeProvider time, bool useTimerFile = true)
     {
         _time = time;
-        if (useTimerFile && OperatingSystem.IsLinux() && nint.Size == 8
-            && CreateTimerFile(ClockMonotonic, CloseOnExec) is >= 0 and var descriptor)
+        if (useTimerFile && OperatingSystem.IsLinux() && nint.Size == 8)
         {
-            _timerFile = new SafeFileHandle(descriptor, ownsHandle: true);
+            var descriptor = CreateTimerFile(ClockMonotonic, CloseOnExec);
+            if (descriptor >= 0)
+            {
+                _timerFile = new SafeFileHandle(descriptor, ownsHandle: true);
+            }
         }
     }
 
@@ -45,8 +48,9 @@ internal sealed partial class MonotonicAlarm : IDisposable
         }
 
         var (seconds, ticks) = Math.DivRem(Math.Max(dueAt.Ticks, 1), TimeSpan.TicksPerSecond); // A time of zero would disarm the timer.
-        var setting = new TimerSetting(0, 0, seconds, ticks * TimeSpan.NanosecondsPerTick);
-        if (SetTimerFile(_timerFile, AbsoluteTime, in setting, 0) != 0)
+        var setting = new TimerSetting(
+            PeriodSeconds: 0, PeriodNanoseconds: 0, Seconds: seconds, Nanoseconds: ticks * TimeSpan.NanosecondsPerTick);
+        if (SetTimerFile(_timerFile, AbsoluteTime, in setting, previous: 0) != 0)
         {
             throw new IOException($"timerfd_settime failed: {Marshal.GetLastPInvokeErrorMessage()}");
         }
@@ -73,8 +77,11 @@ internal sealed partial class MonotonicAlarm : IDisposable
         _rescheduled.Dispose();
     }
 
-    private int GetRemainingMilliseconds() =>
-        (int)Math.Clamp(Math.Ceiling((new Instant(Volatile.Read(ref _dueAtTicks)) - _time.Now()).TotalMilliseconds), 0, int.MaxValue);
+    private int GetRemainingMilliseconds()
+    {
+        var remaining = new Instant(Volatile.Read(ref _dueAtTicks)) - _time.Now();
+        return (int)Math.Clamp(Math.Ceiling(remaining.TotalMilliseconds), 0, int.MaxValue);
+    }
 
     [LibraryImport("libc", EntryPoint = "timerfd_create")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

@@ -102,7 +102,8 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
                 _totalPaused += now - pausedSince;
             }
 
-            (_lastHeartbeatAt, _heartbeatDueAt) = (now, now + HeartbeatInterval);
+            _lastHeartbeatAt = now;
+            _heartbeatDueAt = now + HeartbeatInterval;
         }
     }
 
@@ -161,5 +162,6 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     }
 
     /// <summary>Gets the time at which the heartbeat was due if it is late enough to indicate a pause, or null otherwise.</summary>
-    private Instant? GetCurrentPauseStart(Instant now) => now - _heartbeatDueAt > MaxHeartbeatDelay ? _heartbeatDueAt : null;
+    private Instant? GetCurrentPauseStart(Instant now) =>
+        _heartbeatDueAt is { } dueAt && now - dueAt > MaxHeartbeatDelay ? dueAt : null;
 }

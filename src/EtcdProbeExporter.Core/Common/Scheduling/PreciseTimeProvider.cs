@@ -80,11 +80,13 @@ internal sealed class PreciseTimeProvider : TimeProvider
 
     private void FireDueTimers(Instant now)
     {
-        while (_timers.First is var (timer, dueAt) && dueAt <= now)
+        while (_timers.First is { } first && first.DueAt <= now)
         {
+            var (timer, dueAt) = first;
             if (timer.Period > TimeSpan.Zero)
             {
-                _timers.Set(timer, dueAt + (timer.Period * (Math.Floor((now - dueAt) / timer.Period) + 1))); // Skips missed ticks.
+                var missedTicks = Math.Floor((now - dueAt) / timer.Period);
+                _timers.Set(timer, dueAt + (timer.Period * (missedTicks + 1))); // Skips missed ticks.
             }
             else
             {
