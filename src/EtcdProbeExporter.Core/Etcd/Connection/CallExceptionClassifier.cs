@@ -35,24 +35,41 @@ internal static class CallExceptionClassifier
             return GrpcFailure.FromStatus(StatusCode.Unknown, $"grpc-status is not a number: {statusHeader}");
         }
 
-        return status.DebugException switch
+        if (status.DebugException is { } cause)
         {
-            null when response is null => ClosedLocally,
-            null when statusHeader is null or "0" => GrpcFailure.Protocol(status.StatusCode, status.Detail),
-            null => GrpcFailure.FromStatus(status.StatusCode, status.Detail),
             // A non-network exception while reading means that the response is invalid, such as a malformed message or header name.
-            { } cause
-                when response is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsNetworkException(cause)) =>
-                GrpcFailure.Protocol(StatusCode.Internal, "failed to read the response: " + cause.GetBaseException().Message),
-            { } cause => FromHttpException(cause, connection),
-        };
+            if (response is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsNetworkException(cause)))
+            {
+                return GrpcFailure.Protocol(StatusCode.Internal, "failed to read the response: " + cause.GetBaseException().Message);
+            }
+
+            return FromHttpException(cause, connection);
+        }
+
+        if (response is null)
+        {
+            return ClosedLocally;
+        }
+
+        return statusHeader is null or "0"
+            ? GrpcFailure.Protocol(status.StatusCode, status.Detail)
+            : GrpcFailure.FromStatus(status.StatusCode, status.Detail);
     }
 
-    private static string? GetStatusHeader(HttpResponseMessage? response) =>
-        response is null ? null
-        : response.TrailingHeaders.NonValidated.TryGetValues(StatusHeader, out var trailer) ? trailer.ToString()
-        : response.Headers.NonValidated.TryGetValues(StatusHeader, out var header) ? header.ToString()
-        : null;
+    private static string? GetStatusHeader(HttpResponseMessage? response)
+    {
+        if (response is null)
+        {
+            return null;
+        }
+
+        if (response.TrailingHeaders.NonValidated.TryGetValues(StatusHeader, out var trailer))
+        {
+            return trailer.ToString();
+        }
+
+        return response.Headers.NonValidated.TryGetValues(StatusHeader, out var header) ? header.ToString() : null;
+    }
 
     private static GrpcFailure FromHttpException(Exception exception, ConnectionTrace? connection)
     {
@@ -124,7 +141,18 @@ internal static class CallExceptionClassifier
     }
 
     private static TException? Find<TException>(Exception? exception)
-        where TException : Exception => exception is null ? null : exception as TException ?? Find<TException>(exception.InnerException);
+        where TException : Exception
+    {
+        for (var current = exception; current is not null; current = current.InnerException)
+        {
+            if (current is TException found)
+            {
+                return found;
+            }
+        }
+
+        return null;
+    }
 }
 
 /// <summary>Thrown when the HTTP handler tries to resend a request that the server refused or abandoned.</summary>

@@ -29,10 +29,13 @@ internal sealed record CertificateValidity(DateTimeOffset NotBefore, DateTimeOff
         {
             Subject = UntrustedText.Sanitize(certificate.Subject, UntrustedText.MaxNameLength),
             Issuer = UntrustedText.Sanitize(certificate.Issuer, UntrustedText.MaxNameLength),
-            IsPeerAutoTls = certificate is { Subject: "O=etcd", Issuer: "O=etcd" }
-                && Convert.ToHexString(certificate.PublicKey.EncodedParameters?.RawData ?? []) == CurveP521
-                && certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>()
-                    .Any(usage => Convert.ToHexString(usage.RawData) == ServerAuthOnly),
+            IsPeerAutoTls = MatchesPeerAutoTls(certificate),
         };
     }
+
+    private static bool MatchesPeerAutoTls(X509Certificate2 certificate) =>
+        certificate is { Subject: "O=etcd", Issuer: "O=etcd" }
+        && Convert.ToHexString(certificate.PublicKey.EncodedParameters?.RawData ?? []) == CurveP521
+        && certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>()
+            .Any(usage => Convert.ToHexString(usage.RawData) == ServerAuthOnly);
 }

@@ -53,7 +53,11 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
             var read = await pendingRead;
             if (buffer.IsEmpty)
             {
-                _synchronousReads = completedSynchronously ? _synchronousReads : 0; // A zero-byte read that had to wait resets the count.
+                if (!completedSynchronously)
+                {
+                    _synchronousReads = 0; // A zero-byte read that had to wait resets the count.
+                }
+
                 return read;
             }
 
@@ -121,7 +125,10 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
         if (elapsed >= Window)
         {
             trace.Meter.ResetCounters();
-            (_windowStartedAt, _startedBeforeWindow, _calls, elapsed) = (now, allowance.TotalStarted, 0, TimeSpan.Zero);
+            _windowStartedAt = now;
+            _startedBeforeWindow = allowance.TotalStarted;
+            _calls = 0;
+            elapsed = TimeSpan.Zero;
         }
 
         _calls = Math.Max(_calls, allowance.CountCallsSince(_startedBeforeWindow));
@@ -132,8 +139,12 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
                 StatusCode.Internal, $"the server sent too much unsolicited data (frames: {trace.Meter.Describe()}; {summary})"));
         }
 
-        return Volatile.Read(ref _writingSince) is > 0 and var since && time.GetElapsedTime(since, now) > MaxWriteDuration
-            ? trace.Abort(GrpcFailure.Protocol(StatusCode.Internal, "the server keeps sending data but has stopped reading"))
-            : null;
+        var writingSince = Volatile.Read(ref _writingSince);
+        if (writingSince > 0 && time.GetElapsedTime(writingSince, now) > MaxWriteDuration)
+        {
+            return trace.Abort(GrpcFailure.Protocol(StatusCode.Internal, "the server keeps sending data but has stopped reading"));
+        }
+
+        return null;
     }
 }

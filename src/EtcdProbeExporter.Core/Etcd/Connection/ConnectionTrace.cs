@@ -94,18 +94,22 @@ internal sealed class ConnectionTrace(
         if (cause is not null && TlsAlert.FindMessage(cause) is { } alert)
         {
             var rejection = TlsAlert.RejectsClientCertificate(alert) ? explainRejection?.Invoke() : null;
-            var detail = rejection is var (reason, _) ? $"{alert} ({reason})" : alert;
+            var detail = rejection is { } explanation ? $"{alert} ({explanation.Reason})" : alert;
             return RecordFirstFailure(GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, rejection?.Problem));
         }
 
         if (_firstBytes.Length == 0)
         {
+            if (!usesTls)
+            {
+                return RecordFirstFailure(ClosedWithoutResponse(usesTls: false));
+            }
+
             // In TLS 1.3, the client completes its handshake before the server checks the client certificate (RFC 8446 section 4.4.2.4).
             // The server's alert is lost if the client's first frames reach the closed socket.
             var rejection = explainRejection?.Invoke();
             var detail = $"TLS: the server closed the connection after the handshake without responding ({rejection?.Reason})";
-            return RecordFirstFailure(usesTls
-                ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, rejection?.Problem) : ClosedWithoutResponse(usesTls));
+            return RecordFirstFailure(GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, rejection?.Problem));
         }
 
         return RecordFirstFailure(ProtocolSniffer.CheckHttp2(_firstBytes, isClosed: true)

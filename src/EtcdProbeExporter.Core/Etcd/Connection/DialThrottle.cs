@@ -35,8 +35,17 @@ internal sealed class DialThrottle(TimeProvider time)
             return null;
         }
 
-        var delay = latest.WasAborted || latest.WasAbandonedByHandler ? DelayAfterAbort : latest.HasResponded
-            ? TimeSpan.Zero : DelayAfterNoResponse;
+        var delay = GetRedialDelay(latest);
         return time.GetElapsedTime(latest.DialedAt) < delay ? latest.GetFinalFailure() : null;
+    }
+
+    private static TimeSpan GetRedialDelay(ConnectionTrace connection)
+    {
+        if (connection.WasAborted || connection.WasAbandonedByHandler)
+        {
+            return DelayAfterAbort;
+        }
+
+        return connection.HasResponded ? TimeSpan.Zero : DelayAfterNoResponse;
     }
 }

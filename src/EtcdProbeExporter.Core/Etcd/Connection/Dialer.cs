@@ -26,7 +26,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     /// connection uses this, because the handler reports a connect failure to only one of the waiting calls.
     /// </summary>
     public GrpcFailure? PendingPhaseFailure =>
-        _currentAttempt?.RunningPhase is { } phase and not ConnectPhase.Tls ? CreatePhaseFailure(phase, null) : null;
+        _currentAttempt?.RunningPhase is { } phase and not ConnectPhase.Tls ? CreatePhaseFailure(phase, cause: null) : null;
 
     /// <summary>Resolves host names to IP addresses.</summary>
     public HostResolver Resolver { get; set; } = DnsResolver.Default.ResolveAsync;
@@ -98,14 +98,28 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         // A server that accepts and immediately resets can do so before the connect result is checked. The connect then fails with a reset
         // or "not connected". Treat that as accepted, or the reason would flap between "connect" and "unavailable". A port without a
         // listener fails with "connection refused" instead.
-        var (phase, cause) = (progress.Phase, e.GetBaseException());
+        var phase = progress.Phase;
+        var cause = e.GetBaseException();
         var error = (cause as SocketException)?.SocketErrorCode;
         var wasAccepted = phase == ConnectPhase.Connect
             && error is SocketError.ConnectionReset or SocketError.Shutdown or SocketError.NotConnected;
         onAttempt(progress.EndPhase(isFailed: !wasAccepted));
-        return wasAccepted ? ConnectionTrace.ClosedWithoutResponse(tls is not null)
-            : timedOut ? CreatePhaseFailure(phase, null)
-            : (phase == ConnectPhase.Tls ? ClassifyHandshakeFailure(progress, e) : null) ?? CreatePhaseFailure(phase, cause);
+        if (wasAccepted)
+        {
+            return ConnectionTrace.ClosedWithoutResponse(usesTls: tls is not null);
+        }
+
+        if (timedOut)
+        {
+            return CreatePhaseFailure(phase, cause: null);
+        }
+
+        if (phase == ConnectPhase.Tls && ClassifyHandshakeFailure(progress, e) is { } handshakeFailure)
+        {
+            return handshakeFailure;
+        }
+
+        return CreatePhaseFailure(phase, cause);
     }
 
     /// <param name="cause">The exception, or null if the phase timed out.</param>
@@ -126,17 +140,27 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
                 GrpcFailureKind.Dns,
                 text,
                 cause is null || error == SocketError.TryAgain ? ConnectionProblem.DnsUnresponsive : ConnectionProblem.HostNotFound),
-            ConnectPhase.Connect => GrpcFailure.Unreachable(
-                GrpcFailureKind.Connect, text,
-                error == SocketError.ConnectionRefused ? ConnectionProblem.ConnectionRefused
-                    : UnixSocket is null ? ConnectionProblem.HostUnreachable
-                    : error == SocketError.AccessDenied ? ConnectionProblem.SocketAccessDenied
-                    : null),
+            ConnectPhase.Connect => GrpcFailure.Unreachable(GrpcFailureKind.Connect, text, ClassifyConnectError(error)),
 
             // A handshake timeout is not a certificate problem. A frozen process behaves this way, because its kernel still accepts TCP
             // connections.
             _ => cause is null ? GrpcFailure.DeadlineExceeded(text) : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text),
         };
+    }
+
+    private ConnectionProblem? ClassifyConnectError(SocketError? error)
+    {
+        if (error == SocketError.ConnectionRefused)
+        {
+            return ConnectionProblem.ConnectionRefused;
+        }
+
+        if (UnixSocket is null)
+        {
+            return ConnectionProblem.HostUnreachable;
+        }
+
+        return error == SocketError.AccessDenied ? ConnectionProblem.SocketAccessDenied : null;
     }
 
     /// <summary>Classifies a failed handshake by the server's first bytes or the TLS error. Returns null if neither explains it.</summary>
@@ -148,13 +172,24 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             return ConnectionTrace.ClosedWithoutResponse(usesTls: true);
         }
 
-        var mismatch = ProtocolSniffer.CheckTls(firstBytes);
-        var text = mismatch is var (reason, _) ? "TLS: " + reason : TlsAlert.FindMessage(e);
+        if (ProtocolSniffer.CheckTls(firstBytes) is { } mismatch)
+        {
+            return GrpcFailure.Unreachable(GrpcFailureKind.Tls, "TLS: " + mismatch.Reason, mismatch.Problem);
+        }
+
+        if (TlsAlert.FindMessage(e) is not { } text)
+        {
+            return null;
+        }
 
         // Before TLS 1.3, the server checks the client certificate during the handshake.
-        var problem = mismatch?.Problem ?? progress.CertificateProblem
-            ?? (TlsAlert.RejectsClientCertificate(text) ? tls!.ExplainRejection(time.GetUtcNow()).Problem : null);
-        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, problem);
+        var problem = progress.CertificateProblem;
+        if (problem is null && TlsAlert.RejectsClientCertificate(text))
+        {
+            problem = tls!.ExplainRejection(time.GetUtcNow()).Problem;
+        }
+
+        return GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, problem);
     }
 
     private async Task<IPAddress[]> ResolveAsync(DialProgress progress, CancellationToken cancellationToken)
@@ -268,7 +303,9 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         public void StartPhase(ConnectPhase phase)
         {
             EndPhase(isFailed: false);
-            (Phase, _phaseStartedAt, _isRunning) = (phase, time.Now(), true);
+            _phaseStartedAt = time.Now();
+            Phase = phase;
+            _isRunning = true;
         }
 
         public ConnectAttempt EndPhase(bool isFailed)
@@ -279,7 +316,12 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             }
 
             _isRunning = false;
-            return new(_durations[0], _durations[1], _durations[2], isFailed ? Phase : null, Certificate);
+            return new ConnectAttempt(
+                Dns: _durations[(int)ConnectPhase.Dns],
+                Connect: _durations[(int)ConnectPhase.Connect],
+                Tls: _durations[(int)ConnectPhase.Tls],
+                FailedPhase: isFailed ? Phase : null,
+                Certificate: Certificate);
         }
     }
 }

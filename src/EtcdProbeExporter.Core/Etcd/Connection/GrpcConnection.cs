@@ -195,8 +195,13 @@ internal sealed class GrpcConnection : IDisposable
             _allowance.OnCallEnded();
         }
 
-        return callContext.SentAt is { } sentAt
-            ? result with { Timing = (sentAt, result.IsOk ? GetResponseArrivalTime(sentAt) : _time.Now()) } : result;
+        if (callContext.SentAt is not { } sentAt)
+        {
+            return result;
+        }
+
+        var endedAt = result.IsOk ? GetResponseArrivalTime(sentAt) : _time.Now();
+        return result with { Timing = (sentAt, endedAt) };
     }
 
     /// <summary>
@@ -240,9 +245,12 @@ internal sealed class GrpcConnection : IDisposable
         catch (Exception e)
         {
             stream?.Dispose();
-            return !cancellationToken.IsCancellationRequested
-                ? ToFailure(e, callContext, openTimeout)
-                : throw new OperationCanceledException("the stream was canceled", e, cancellationToken);
+            if (cancellationToken.IsCancellationRequested)
+            {
+                throw new OperationCanceledException("the stream was canceled", e, cancellationToken);
+            }
+
+            return ToFailure(e, callContext, openTimeout);
         }
     }
 
@@ -275,11 +283,23 @@ internal sealed class GrpcConnection : IDisposable
         var isTimeout = e is TimeoutException
             || (e is RpcException { StatusCode: StatusCode.Cancelled } && callContext.SentAt is { } sentAt
                 && _time.Now() - sentAt >= timeout);
-        return isTimeout && callContext.Connection is null && _dialer.PendingPhaseFailure is { } connectFailure ? connectFailure
-            : isTimeout ? GrpcFailure.DeadlineExceeded($"no response within {timeout.TotalSeconds:0.###}s")
-            : _abortReason is { } reason ? GrpcFailure.DeadlineExceeded(reason)
-            // A request that was still waiting when the connection failed has no connection of its own, so use the latest one.
-            : CallExceptionClassifier.ToFailure(e, callContext.Response, callContext.Connection ?? _throttle.Latest);
+        if (isTimeout)
+        {
+            if (callContext.Connection is null && _dialer.PendingPhaseFailure is { } connectFailure)
+            {
+                return connectFailure;
+            }
+
+            return GrpcFailure.DeadlineExceeded($"no response within {timeout.TotalSeconds:0.###}s");
+        }
+
+        if (_abortReason is { } reason)
+        {
+            return GrpcFailure.DeadlineExceeded(reason);
+        }
+
+        // A request that was still waiting when the connection failed has no connection of its own, so use the latest one.
+        return CallExceptionClassifier.ToFailure(e, callContext.Response, callContext.Connection ?? _throttle.Latest);
     }
 
     private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)

@@ -39,8 +39,13 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
     }, detail);
 
     // HTTP 502, 503 or 504 means that a proxy has no member available. Any other HTTP response means that the server is not etcd.
-    private static ConnectionProblem? InferProblem(GrpcFailureKind kind, StatusCode code) =>
-        kind != GrpcFailureKind.Protocol ? null
-        : code == StatusCode.Unavailable ? ConnectionProblem.NoBackend
-        : ConnectionProblem.NotEtcd;
+    private static ConnectionProblem? InferProblem(GrpcFailureKind kind, StatusCode code)
+    {
+        if (kind != GrpcFailureKind.Protocol)
+        {
+            return null;
+        }
+
+        return code == StatusCode.Unavailable ? ConnectionProblem.NoBackend : ConnectionProblem.NotEtcd;
+    }
 }

@@ -24,7 +24,10 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     /// <param name="allowance">The connection's traffic allowance, which is raised while the stream is open.</param>
     public GrpcStream(IAsyncStreamReader<TResponse> responses, IDisposable call, GrpcCallContext callContext, TrafficAllowance allowance)
     {
-        (_responses, _call, _callContext, _allowance) = (responses, call, callContext, allowance);
+        _responses = responses;
+        _call = call;
+        _callContext = callContext;
+        _allowance = allowance;
         allowance.OnCallStarted(TrafficAllowance.StreamWeight);
     }
 

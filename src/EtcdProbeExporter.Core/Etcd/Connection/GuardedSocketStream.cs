@@ -15,7 +15,8 @@ internal sealed class GuardedSocketStream : TimestampedNetworkStream
     public GuardedSocketStream(Socket socket, TimeProvider time)
         : base(socket, time)
     {
-        (_read, _write) = (base.ReadAsync, base.WriteAsync);
+        _read = base.ReadAsync;
+        _write = base.WriteAsync;
 
         // Cache the remote endpoint now. The HTTP handler reads it later, and an uncached read throws if the server has reset the
         // connection.
@@ -28,10 +29,17 @@ internal sealed class GuardedSocketStream : TimestampedNetworkStream
     /// <summary>The first bytes received without a guard, or an empty span if there were none.</summary>
     public ReadOnlySpan<byte> FirstBytes => _firstBytes;
 
-    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-        Guard?.ReadAsync(_read, buffer, cancellationToken)
-        ?? (_firstBytes.Length < ProtocolSniffer.MaxLength
-            ? ReadAndRecordAsync(buffer, cancellationToken) : _read(buffer, cancellationToken));
+    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        if (Guard is { } guard)
+        {
+            return guard.ReadAsync(_read, buffer, cancellationToken);
+        }
+
+        return _firstBytes.Length < ProtocolSniffer.MaxLength
+            ? ReadAndRecordAsync(buffer, cancellationToken)
+            : _read(buffer, cancellationToken);
+    }
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
         Guard?.WriteAsync(_write, buffer, cancellationToken) ?? _write(buffer, cancellationToken);

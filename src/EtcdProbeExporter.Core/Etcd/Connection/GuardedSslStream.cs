@@ -13,7 +13,11 @@ internal sealed class GuardedSslStream : SslStream
     private readonly ConnectionGuard.WriteCallback _write;
 
     public GuardedSslStream(Stream transport)
-        : base(transport) => (_read, _write) = (base.ReadAsync, base.WriteAsync);
+        : base(transport)
+    {
+        _read = base.ReadAsync;
+        _write = base.WriteAsync;
+    }
 
     /// <summary>The guard. It must be set after the handshake and before the first read.</summary>
     public ConnectionGuard? Guard { get; set; }

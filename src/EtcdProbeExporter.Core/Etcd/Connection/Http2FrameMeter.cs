@@ -41,7 +41,14 @@ internal sealed class Http2FrameMeter
     public long Bytes => DataBytes + OtherBytes;
 
     /// <summary>The error code of the last GOAWAY frame, or null if none was received.</summary>
-    public uint? GoAwayCode => Volatile.Read(ref _goAwayCode) is >= 0 and var code ? (uint)code : null;
+    public uint? GoAwayCode
+    {
+        get
+        {
+            var code = Volatile.Read(ref _goAwayCode);
+            return code >= 0 ? (uint)code : null;
+        }
+    }
 
     /// <summary>Whether the server has ever reset a stream.</summary>
     public bool HasStreamReset { get; private set; }
@@ -54,8 +61,10 @@ internal sealed class Http2FrameMeter
     {
         while (!bytes.IsEmpty)
         {
-            var (offset, inHeader) = (_frameOffset, _frameOffset < HeaderSize);
-            var consumed = Math.Min(bytes.Length, HeaderSize + (inHeader ? 0 : PayloadLength) - offset);
+            var offset = _frameOffset;
+            var inHeader = offset < HeaderSize;
+            var partEnd = inHeader ? HeaderSize : HeaderSize + PayloadLength;
+            var consumed = Math.Min(bytes.Length, partEnd - offset);
             if (offset < GoAwaySize)
             {
                 bytes[..Math.Min(consumed, GoAwaySize - offset)].CopyTo(_frameStart.AsSpan(offset));
@@ -63,11 +72,22 @@ internal sealed class Http2FrameMeter
 
             bytes = bytes[consumed..];
             _frameOffset += consumed;
-            var data = !inHeader && FrameType == DataFrame ? consumed : 0;
-            (DataBytes, OtherBytes) = (DataBytes + data, OtherBytes + consumed - data);
+            if (!inHeader && FrameType == DataFrame)
+            {
+                DataBytes += consumed;
+            }
+            else
+            {
+                OtherBytes += consumed;
+            }
+
             if (_frameOffset == HeaderSize)
             {
-                Frames += FrameType != DataFrame || PayloadLength < MinUsefulDataSize ? 1 : 0;
+                if (FrameType != DataFrame || PayloadLength < MinUsefulDataSize)
+                {
+                    Frames++;
+                }
+
                 HasStreamReset |= FrameType == ResetFrame;
                 _countsByType[Math.Min(FrameType, FrameTypeNames.Length - 1)]++;
             }
@@ -77,7 +97,10 @@ internal sealed class Http2FrameMeter
                 Volatile.Write(ref _goAwayCode, BinaryPrimitives.ReadUInt32BigEndian(_frameStart.AsSpan(GoAwaySize - 4)));
             }
 
-            _frameOffset = _frameOffset == HeaderSize + PayloadLength ? 0 : _frameOffset;
+            if (_frameOffset == HeaderSize + PayloadLength)
+            {
+                _frameOffset = 0;
+            }
         }
     }
 
@@ -89,7 +112,10 @@ internal sealed class Http2FrameMeter
     }
 
     /// <summary>Lists the three most frequent frame types with their counts.</summary>
-    public string Describe() => string.Join(
-        ", ", FrameTypeNames.Zip(_countsByType).Where(n => n.Second > 0).OrderByDescending(n => n.Second).Take(3)
-            .Select(n => $"{n.Second} {n.First}"));
+    public string Describe()
+    {
+        var counts = FrameTypeNames.Zip(_countsByType, (name, count) => (Name: name, Count: count));
+        var mostFrequent = counts.Where(type => type.Count > 0).OrderByDescending(type => type.Count).Take(3);
+        return string.Join(", ", mostFrequent.Select(type => $"{type.Count} {type.Name}"));
+    }
 }

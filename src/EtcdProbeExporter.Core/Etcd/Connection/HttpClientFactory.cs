@@ -45,7 +45,8 @@ internal static class HttpClientFactory
     private static async ValueTask<Stream> ConnectAsync(
         SocketsHttpConnectionContext context, Action<TimeSpan>? onHandshake, CancellationToken cancellationToken)
     {
-        var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
+        var host = context.DnsEndPoint.Host;
+        var port = context.DnsEndPoint.Port;
         var addresses = IPAddress.TryParse(host, out var literal)
             ? [literal]
             : await DnsResolver.Default.ResolveAsync(host, cancellationToken);

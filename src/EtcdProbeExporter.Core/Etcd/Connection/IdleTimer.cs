@@ -12,16 +12,18 @@ internal sealed class IdleTimer(TimeProvider time)
     private long _lastReceivedTicks;
 
     /// <summary>The start of the idle period, or null if data has been received since the last call started.</summary>
-    public Instant? IdleSince => Volatile.Read(ref _idleSinceTicks) is not 0 and var since ? new Instant(since) : null;
+    public Instant? IdleSince => ToInstant(Volatile.Read(ref _idleSinceTicks));
 
     public void OnCallStarted() => Interlocked.CompareExchange(ref _idleSinceTicks, time.Now().Ticks, 0);
 
     /// <summary>The time at which the last byte was received, or null if nothing has been received.</summary>
-    public Instant? LastReceivedAt => Volatile.Read(ref _lastReceivedTicks) is not 0 and var ticks ? new Instant(ticks) : null;
+    public Instant? LastReceivedAt => ToInstant(Volatile.Read(ref _lastReceivedTicks));
 
     public void OnDataReceived(Instant receivedAt)
     {
         Volatile.Write(ref _lastReceivedTicks, receivedAt.Ticks);
         Volatile.Write(ref _idleSinceTicks, 0);
     }
+
+    private static Instant? ToInstant(long ticks) => ticks == 0 ? null : new Instant(ticks);
 }

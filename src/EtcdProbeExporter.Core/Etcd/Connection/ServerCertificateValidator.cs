@@ -27,7 +27,11 @@ internal sealed class ServerCertificateValidator(string host, string? caFile, Tr
     public bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         var serverCertificate = certificate as X509Certificate2;
-        errors = anchors.IsAnchored(chain) ? errors & ~SslPolicyErrors.RemoteCertificateChainErrors : errors;
+        if (anchors.IsAnchored(chain))
+        {
+            errors &= ~SslPolicyErrors.RemoteCertificateChainErrors;
+        }
+
         if (errors is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateNameMismatch
             && serverCertificate is not null && !serverCertificate.Extensions.Any(e => e.Oid?.Value == SubjectAlternativeNameOid))
         {
@@ -35,11 +39,17 @@ internal sealed class ServerCertificateValidator(string host, string? caFile, Tr
             throw new CertificateRejectedException(NoAlternativeName, ConnectionProblem.CertificateNameMismatch);
         }
 
-        return errors == SslPolicyErrors.None
-            ? true
-            : throw (serverCertificate is null
-                ? new CertificateRejectedException("the server did not present a certificate", null)
-                : CreateRejection(serverCertificate, chain, errors));
+        if (errors == SslPolicyErrors.None)
+        {
+            return true;
+        }
+
+        if (serverCertificate is null)
+        {
+            throw new CertificateRejectedException("the server did not present a certificate", problem: null);
+        }
+
+        throw CreateRejection(serverCertificate, chain, errors);
     }
 
     private CertificateRejectedException CreateRejection(X509Certificate2 serverCertificate, X509Chain? chain, SslPolicyErrors errors)
@@ -58,12 +68,12 @@ internal sealed class ServerCertificateValidator(string host, string? caFile, Tr
         if (errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors))
         {
             var statuses = chain?.ChainStatus.Select(s => s.Status).Distinct().ToList() ?? [];
-            return new CertificateRejectedException(
-                statuses.TrueForAll(s => s is X509ChainStatusFlags.PartialChain or X509ChainStatusFlags.UntrustedRoot)
+            var isUnknownAuthority = statuses.TrueForAll(s => s is X509ChainStatusFlags.PartialChain or X509ChainStatusFlags.UntrustedRoot);
+            var message = isUnknownAuthority
                 ? $"server certificate signed by unknown authority: {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}, valid until {FormatTime(serverCertificate.NotAfter)}) does not chain to a CA in {caFile ?? "the system trust store"}. "
                     + "Set the CA with --cacert or ca_file"
-                : $"server certificate {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}) is invalid: {string.Join(", ", statuses)}",
-                ConnectionProblem.CertificateUntrusted);
+                : $"server certificate {FormatName(serverCertificate.Subject)} (issuer {FormatName(serverCertificate.Issuer)}) is invalid: {string.Join(", ", statuses)}";
+            return new CertificateRejectedException(message, ConnectionProblem.CertificateUntrusted);
         }
 
         return new CertificateRejectedException(
@@ -75,9 +85,13 @@ internal sealed class ServerCertificateValidator(string host, string? caFile, Tr
     {
         var names = serverCertificate.Extensions.OfType<X509SubjectAlternativeNameExtension>()
             .SelectMany(e => e.EnumerateDnsNames().Concat(e.EnumerateIPAddresses().Select(ip => ip.ToString()))).ToList();
+        if (names.Count == 0)
+        {
+            return "no host names";
+        }
+
         var listed = string.Join(", ", names.Take(MaxListedNames).Select(n => UntrustedText.Sanitize(n, MaxNameLength)));
-        return names.Count == 0 ? "no host names" : names.Count > MaxListedNames
-            ? $"{listed} and {names.Count - MaxListedNames} more" : listed;
+        return names.Count > MaxListedNames ? $"{listed} and {names.Count - MaxListedNames} more" : listed;
     }
 
     private static string FormatName(string subject) => UntrustedText.Sanitize(subject, MaxNameLength);

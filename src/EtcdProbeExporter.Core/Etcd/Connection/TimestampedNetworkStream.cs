@@ -43,9 +43,16 @@ internal partial class TimestampedNetworkStream : NetworkStream
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         ArrivedAt = null;
-        return _hasTimestamps && !buffer.IsEmpty && ReadAvailable(buffer.Span) is > 0 and var read
-            ? ValueTask.FromResult(read)
-            : base.ReadAsync(buffer, cancellationToken);
+        if (_hasTimestamps && !buffer.IsEmpty)
+        {
+            var read = ReadAvailable(buffer.Span);
+            if (read > 0)
+            {
+                return ValueTask.FromResult(read);
+            }
+        }
+
+        return base.ReadAsync(buffer, cancellationToken);
     }
 
     private static bool TryEnableTimestamps(Socket socket)
@@ -65,7 +72,8 @@ internal partial class TimestampedNetworkStream : NetworkStream
     {
         fixed (byte* bytes = buffer)
         {
-            var (vector, control) = (new IoVector((nint)bytes, buffer.Length), default(TimestampControlMessage));
+            var vector = new IoVector((nint)bytes, buffer.Length);
+            var control = default(TimestampControlMessage);
             var message = new MessageHeader
             {
                 Vectors = &vector,

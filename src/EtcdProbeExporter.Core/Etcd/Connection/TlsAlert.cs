@@ -25,6 +25,11 @@ internal static class TlsAlert
             }
         }
 
-        return text is null ? null : "TLS: " + (text.Contains("no application protocol", StringComparison.Ordinal) ? NoHttp2 : text);
+        if (text is null)
+        {
+            return null;
+        }
+
+        return "TLS: " + (text.Contains("no application protocol", StringComparison.Ordinal) ? NoHttp2 : text);
     }
 }

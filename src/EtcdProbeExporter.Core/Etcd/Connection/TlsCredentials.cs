@@ -40,16 +40,34 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
     /// <summary>
     /// Explains why a server likely rejected the client. The server itself gives no reason, or reports only a bad certificate.
     /// </summary>
-    public (string Reason, ConnectionProblem Problem) ExplainRejection(DateTimeOffset now) =>
-        identity.Certificate is not { } clientCertificate
-        ? ("no client certificate is configured; set --cert and --key, or cert_file and key_file", ConnectionProblem.NoClientCertificate)
-        : clientCertificate.NotBefore.ToUniversalTime() > now || clientCertificate.NotAfter.ToUniversalTime() < now
-            ? ($"the client certificate {material.Certificate} has expired or is not yet valid; its validity period is {clientCertificate.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to {clientCertificate.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC", ConnectionProblem.ClientCertificateExpired)
-        : clientCertificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } usage
-            && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthOid or AnyUsageOid)
-            ? ($"the client certificate {material.Certificate} lacks the clientAuth extended key usage",
-                ConnectionProblem.ClientCertificateRejected)
-        : ($"the server likely rejected the client certificate {material.Certificate}", ConnectionProblem.ClientCertificateRejected);
+    public (string Reason, ConnectionProblem Problem) ExplainRejection(DateTimeOffset now)
+    {
+        if (identity.Certificate is not { } clientCertificate)
+        {
+            return (
+                "no client certificate is configured; set --cert and --key, or cert_file and key_file",
+                ConnectionProblem.NoClientCertificate);
+        }
+
+        var notBefore = clientCertificate.NotBefore.ToUniversalTime();
+        var notAfter = clientCertificate.NotAfter.ToUniversalTime();
+        if (notBefore > now || notAfter < now)
+        {
+            return (
+                $"the client certificate {material.Certificate} has expired or is not yet valid; its validity period is {notBefore:yyyy-MM-dd HH:mm} to {notAfter:yyyy-MM-dd HH:mm} UTC",
+                ConnectionProblem.ClientCertificateExpired);
+        }
+
+        var usage = clientCertificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault();
+        if (usage is not null && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthOid or AnyUsageOid))
+        {
+            return (
+                $"the client certificate {material.Certificate} lacks the clientAuth extended key usage",
+                ConnectionProblem.ClientCertificateRejected);
+        }
+
+        return ($"the server likely rejected the client certificate {material.Certificate}", ConnectionProblem.ClientCertificateRejected);
+    }
 
     /// <summary>
     /// Creates the options for one handshake. ALPN offers only h2, so that a port without HTTP/2 is detected during the handshake.

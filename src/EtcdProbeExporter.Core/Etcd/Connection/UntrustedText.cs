@@ -29,26 +29,52 @@ internal static class UntrustedText
     /// </summary>
     public static string Sanitize(string text, int maxLength = MaxLength)
     {
-        var end = maxLength - 1;
-        var truncated = text.Length <= maxLength ? text : text[..(char.IsHighSurrogate(text[end - 1]) ? end - 1 : end)] + Ellipsis;
-        return truncated.AsSpan().ContainsAnyExceptInRange(' ', '~')
-            ? string.Concat(truncated.Select((c, i) => IsUnsafe(truncated, i) ? ' ' : c))
-            : truncated;
+        var truncated = Truncate(text, maxLength);
+        if (!truncated.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+        {
+            return truncated;
+        }
+
+        return string.Concat(truncated.Select((c, i) => IsUnsafe(truncated, i) ? ' ' : c));
     }
 
     /// <summary>Formats the first line of unexpected data as printable ASCII.</summary>
     public static string FormatFirstLine(ReadOnlySpan<byte> bytes)
     {
         var end = bytes.IndexOfAny((byte)'\r', (byte)'\n');
-        return string.Concat(bytes[..(end < 0 ? bytes.Length : end)].ToArray()
-            .Select(b => b is >= 0x20 and < 0x7F and not (byte)'"' ? (char)b : '.'));
+        var line = end < 0 ? bytes : bytes[..end];
+        return string.Concat(line.ToArray().Select(b => b is >= 0x20 and < 0x7F and not (byte)'"' ? (char)b : '.'));
+    }
+
+    private static string Truncate(string text, int maxLength)
+    {
+        if (text.Length <= maxLength)
+        {
+            return text;
+        }
+
+        var end = maxLength - 1;
+        if (char.IsHighSurrogate(text[end - 1]))
+        {
+            end--; // Do not split a surrogate pair.
+        }
+
+        return text[..end] + Ellipsis;
     }
 
     private static bool IsUnsafe(string text, int i)
     {
         var c = text[i];
-        return char.IsControl(c) || c is '\u2028' or '\u2029'
-            || (char.IsHighSurrogate(c) && (i + 1 == text.Length || !char.IsLowSurrogate(text[i + 1])))
-            || (char.IsLowSurrogate(c) && (i == 0 || !char.IsHighSurrogate(text[i - 1])));
+        if (char.IsHighSurrogate(c))
+        {
+            return i + 1 == text.Length || !char.IsLowSurrogate(text[i + 1]);
+        }
+
+        if (char.IsLowSurrogate(c))
+        {
+            return i == 0 || !char.IsHighSurrogate(text[i - 1]);
+        }
+
+        return char.IsControl(c) || c is '\u2028' or '\u2029';
     }
 }
