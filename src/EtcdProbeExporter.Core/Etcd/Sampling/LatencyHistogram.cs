@@ -22,11 +22,30 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     public long Count => Buckets.Aggregate(0L, static (sum, count) => sum + count); // Sum() would box the array.
 
     /// <summary>The mean, or null if there is no observation.</summary>
-    public TimeSpan? Mean => Count is > 0 and var count ? ToTimeSpan(Sum / count) : null;
+    public TimeSpan? Mean
+    {
+        get
+        {
+            var count = Count;
+            return count > 0 ? ToTimeSpan(Sum / count) : null;
+        }
+    }
 
     /// <summary>A lower bound of the mean of all observations but the slowest, or null if there are fewer than two.</summary>
-    public TimeSpan? MeanWithoutSlowest =>
-        Count is > 1 and var count ? ToTimeSpan((Sum - GetUpperBound(FindBucket(1))) / (count - 1)) : null;
+    public TimeSpan? MeanWithoutSlowest
+    {
+        get
+        {
+            var count = Count;
+            if (count < 2)
+            {
+                return null;
+            }
+
+            var slowestAtMost = GetUpperBound(FindBucket(quantile: 1));
+            return ToTimeSpan((Sum - slowestAtMost) / (count - 1));
+        }
+    }
 
     /// <summary>
     /// An estimate of the 99th percentile, or null if there is no observation. <c>histogram_quantile</c> would turn steady 130 ms commits
@@ -44,22 +63,26 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
             }
 
             // The observations in the other buckets add up to no more than their upper bounds.
-            var (index, remainder) = (FindBucket(0.99), Sum);
+            var index = FindBucket(quantile: 0.99);
+            var remainder = Sum;
             for (var i = 0; i < Buckets.Length; i++)
             {
-                remainder -= i == index || Buckets[i] == 0 ? 0 : Buckets[i] * GetUpperBound(i);
+                if (i != index && Buckets[i] != 0)
+                {
+                    remainder -= Buckets[i] * GetUpperBound(i);
+                }
             }
 
             var estimate = Math.Max(Sum / count, remainder / Buckets[index]);
-            return ToTimeSpan(Math.Clamp(estimate, index == 0 ? 0 : GetUpperBound(index - 1), GetUpperBound(index)));
+            return ToTimeSpan(Math.Clamp(estimate, GetLowerBound(index), GetUpperBound(index)));
         }
     }
 
     /// <summary>The latency without the slow observations: the mean, but at most the upper bound of the first quartile's bucket.</summary>
-    public TimeSpan? Usual => Mean?.AtMost(ToTimeSpan(GetUpperBound(FindBucket(0.25))));
+    public TimeSpan? Usual => Mean?.AtMost(ToTimeSpan(GetUpperBound(FindBucket(quantile: 0.25))));
 
     /// <summary>A lower bound of the slowest observation.</summary>
-    public TimeSpan LongestAtLeast => FindBucket(1) is > 0 and var index ? ToTimeSpan(GetUpperBound(index - 1)) : TimeSpan.Zero;
+    public TimeSpan LongestAtLeast => ToTimeSpan(GetLowerBound(FindBucket(quantile: 1)));
 
     /// <summary>Returns the number of observations in the buckets that lie entirely above the latency.</summary>
     public long CountAbove(TimeSpan latency) => Buckets.Where((_, i) => i > 0 && GetUpperBound(i - 1) >= latency.TotalSeconds).Sum();
@@ -73,9 +96,13 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
 
     public double GetUpperBound(int index) => index == Buckets.Length - 1 ? double.PositiveInfinity : FirstBound * (1 << index);
 
+    private double GetLowerBound(int index) => index == 0 ? 0 : GetUpperBound(index - 1);
+
     private int FindBucket(double quantile)
     {
-        var (index, cumulative, rank) = (0, Buckets[0], quantile * Count);
+        var index = 0;
+        var cumulative = Buckets[0];
+        var rank = quantile * Count;
         while (cumulative < rank)
         {
             cumulative += Buckets[++index];

@@ -62,7 +62,8 @@ internal sealed record MemberMetricsHistory
             expired--;
         }
 
-        ImmutableArray<MemberMetricsSample> samples = [.. earlier.AsSpan()[Math.Max(expired, earlier.Length + 1 - MaxSamples)..], sample];
+        var firstKept = Math.Max(expired, earlier.Length + 1 - MaxSamples);
+        ImmutableArray<MemberMetricsSample> samples = [.. earlier.AsSpan()[firstKept..], sample];
         var signals = (Summary?.Signals ?? SignalHistory.Empty).Add(sample.ToReading());
         var summary = MemberMetricsSummarizer.Summarize(samples);
         summary = summary with
@@ -75,13 +76,20 @@ internal sealed record MemberMetricsHistory
         return new MemberMetricsHistory { Samples = samples, Summary = summary };
     }
 
-    public MemberMetricsHistory Add(MemberMetricsError error) =>
-        error.RequestedAt < LastRequestedAt ? this : this with { Error = error, FailingSince = FailingSince ?? error.RequestedAt };
+    public MemberMetricsHistory Add(MemberMetricsError error)
+    {
+        if (LastRequestedAt is { } lastRequestedAt && error.RequestedAt < lastRequestedAt)
+        {
+            return this;
+        }
+
+        return this with { Error = error, FailingSince = FailingSince ?? error.RequestedAt };
+    }
 
     /// <summary>Returns the history without its samples if they come from a member other than the expected one.</summary>
     public MemberMetricsHistory Verify(ulong? expectedMemberId)
     {
-        if (Latest is not { MemberId: { } id } latest || id == (expectedMemberId ?? id))
+        if (Latest is not { MemberId: { } id } latest || expectedMemberId is null || id == expectedMemberId)
         {
             return this;
         }

@@ -69,12 +69,18 @@ internal sealed class MemberMetricsParser
     }
 
     /// <summary>Returns the sample, or null if the lines are not the metrics of an etcd member.</summary>
-    public MemberMetricsSample? Build(Instant requestedAt) => _walFsync.Count is not { } fsyncs ? null
-        : new MemberMetricsSample(requestedAt, _defragmenting is { } inFlight ? inFlight > 0 : null, fsyncs)
+    public MemberMetricsSample? Build(Instant requestedAt)
+    {
+        if (_walFsync.Count is not { } fsyncs)
+        {
+            return null;
+        }
+
+        return new MemberMetricsSample(requestedAt, ToBoolean(_defragmenting), fsyncs)
         {
             MemberId = _memberId,
             StartTimeSeconds = _startTime,
-            HasLeader = _hasLeader is { } hasLeader ? hasLeader > 0 : null,
+            HasLeader = ToBoolean(_hasLeader),
             CommittedProposals = _committed ?? 0,
             SlowReads = _slowReads ?? 0,
             SlowRequests = _slowRequests,
@@ -103,6 +109,7 @@ internal sealed class MemberMetricsParser
             OpenFiles = (long?)_openFiles,
             MaxOpenFiles = (long?)_maxOpenFiles,
         };
+    }
 
     private bool ReadDisk(ReadOnlySpan<byte> line) =>
         (TrySkip(ref line, "etcd_disk_wal_fsync_duration_seconds"u8) && _walFsync.Read(line))
@@ -117,9 +124,13 @@ internal sealed class MemberMetricsParser
     /// <summary>The value is -1 until the first compaction (etcd server/storage/mvcc/kvstore.go, compactMainRev).</summary>
     private bool ReadCompactRevision(ReadOnlySpan<byte> line)
     {
-        var hasName = line.StartsWith("etcd_debugging_mvcc_compact_revision "u8);
-        _compactRevision = hasName ? ParseValue(line) ?? 0 : _compactRevision;
-        return hasName;
+        if (!line.StartsWith("etcd_debugging_mvcc_compact_revision "u8))
+        {
+            return false;
+        }
+
+        _compactRevision = ParseValue(line) ?? 0;
+        return true;
     }
 
     private void ReadSignal(ReadOnlySpan<byte> line)
@@ -135,14 +146,22 @@ internal sealed class MemberMetricsParser
     private static double ParseVersion(ReadOnlySpan<byte> line)
     {
         var label = line[(line.IndexOf((byte)'"') + 1)..];
-        return label.IndexOfAny("\"-+"u8) is > 0 and var end && Version.TryParse(label[..end], out var release) && release.Build >= 0
-            ? (release.Major * 1e6) + (release.Minor * 1e3) + release.Build
-            : 0;
+        var end = label.IndexOfAny("\"-+"u8);
+        if (end <= 0 || !Version.TryParse(label[..end], out var release) || release.Build < 0)
+        {
+            return 0;
+        }
+
+        return (release.Major * 1e6) + (release.Minor * 1e3) + release.Build;
     }
 
     private bool ReadServer(ReadOnlySpan<byte> line)
     {
-        _memberId = line.StartsWith("etcd_server_id{"u8) && ParseValue(line) > 0 ? ParseId(line, "server_id=\""u8) : _memberId;
+        if (line.StartsWith("etcd_server_id{"u8) && ParseValue(line) > 0)
+        {
+            _memberId = ParseId(line, "server_id=\""u8);
+        }
+
         return Read(line, "etcd_server_has_leader "u8, ref _hasLeader)
             || Read(line, "etcd_server_proposals_committed_total "u8, ref _committed)
             || Read(line, "etcd_server_slow_read_indexes_total "u8, ref _slowReads)
@@ -212,30 +231,46 @@ internal sealed class MemberMetricsParser
 
     private static bool TrySkip(ref ReadOnlySpan<byte> line, ReadOnlySpan<byte> prefix)
     {
-        var hasPrefix = line.StartsWith(prefix);
-        line = hasPrefix ? line[prefix.Length..] : line;
-        return hasPrefix;
+        if (!line.StartsWith(prefix))
+        {
+            return false;
+        }
+
+        line = line[prefix.Length..];
+        return true;
     }
 
     private static bool Read(ReadOnlySpan<byte> line, ReadOnlySpan<byte> name, ref double? value)
     {
-        var hasName = line.StartsWith(name);
-        value = hasName ? ParseValue(line) ?? value : value;
-        return hasName;
+        if (!line.StartsWith(name))
+        {
+            return false;
+        }
+
+        value = ParseValue(line) ?? value;
+        return true;
     }
 
     /// <summary>Parses the number after the name and the labels. A negative or infinite value, or NaN, counts as absent.</summary>
     private static double? ParseValue(ReadOnlySpan<byte> line)
     {
         // The labels that are read contain no spaces. A timestamp or an exemplar may follow the value.
-        return line.IndexOf((byte)' ') is >= 0 and var space && Utf8Parser.TryParse(line[(space + 1)..], out double value, out _)
-            && value is >= 0 and <= MaxValue ? value : null;
+        var space = line.IndexOf((byte)' ');
+        if (space < 0 || !Utf8Parser.TryParse(line[(space + 1)..], out double value, out _))
+        {
+            return null;
+        }
+
+        return value is >= 0 and <= MaxValue ? value : null;
     }
 
-    private static ulong? ParseId(ReadOnlySpan<byte> line, ReadOnlySpan<byte> label) =>
-        line.IndexOf(label) is >= 0 and var start && Utf8Parser.TryParse(line[(start + label.Length)..], out ulong id, out _, 'x')
-            ? id
-            : null;
+    private static ulong? ParseId(ReadOnlySpan<byte> line, ReadOnlySpan<byte> label)
+    {
+        var start = line.IndexOf(label);
+        return start >= 0 && Utf8Parser.TryParse(line[(start + label.Length)..], out ulong id, out _, 'x') ? id : null;
+    }
+
+    private static bool? ToBoolean(double? gauge) => gauge is { } value ? value > 0 : null;
 
     /// <summary>Collects the lines of one histogram.</summary>
     /// <param name="layout">An empty histogram with the expected buckets.</param>
@@ -256,10 +291,15 @@ internal sealed class MemberMetricsParser
                 return false;
             }
 
-            Count = line.StartsWith("_count"u8) ? value : Count;
-            _sum = line.StartsWith("_sum"u8) ? value : _sum;
-            if (line.StartsWith("_bucket{"u8) && line.IndexOf("le=\""u8) is >= 0 and var label
-                && Utf8Parser.TryParse(line[(label + 4)..], out double bound, out _) && double.IsFinite(bound))
+            if (line.StartsWith("_count"u8))
+            {
+                Count = value;
+            }
+            else if (line.StartsWith("_sum"u8))
+            {
+                _sum = value;
+            }
+            else if (line.StartsWith("_bucket{"u8) && ParseFiniteBound(line) is { } bound)
             {
                 AddBucket(bound, (long)value);
             }
@@ -276,7 +316,8 @@ internal sealed class MemberMetricsParser
             }
 
             _cumulative[^1] = (long)count; // The +Inf bucket.
-            var (buckets, below) = (new long[_cumulative.Length], 0L);
+            var buckets = new long[_cumulative.Length];
+            var below = 0L;
             for (var i = 0; i < buckets.Length; i++)
             {
                 buckets[i] = Math.Max(0, _cumulative[i] - below);
@@ -286,13 +327,26 @@ internal sealed class MemberMetricsParser
             return layout with { Buckets = [.. buckets], Sum = sum };
         }
 
+        private static double? ParseFiniteBound(ReadOnlySpan<byte> line)
+        {
+            var label = "le=\""u8;
+            var start = line.IndexOf(label);
+            if (start < 0 || !Utf8Parser.TryParse(line[(start + label.Length)..], out double bound, out _))
+            {
+                return null;
+            }
+
+            return double.IsFinite(bound) ? bound : null;
+        }
+
         private void AddBucket(double bound, long count)
         {
             var position = Math.Log2(bound / layout.FirstBound);
             var index = Math.Round(position);
             if (Math.Abs(position - index) < 0.001 && index >= 0 && index < _cumulative.Length - 1)
             {
-                (_cumulative[(int)index], _hasBuckets) = (count, true);
+                _cumulative[(int)index] = count;
+                _hasBuckets = true;
             }
             else
             {

@@ -24,15 +24,15 @@ internal sealed class MemberMetricsResponse : IDisposable
 
     private MemberMetricsResponse(HttpResponseMessage response, Stream body, HttpClient http)
     {
-        (_response, Body, _http) = (response, body, http);
+        _response = response;
+        Body = body;
+        _http = http;
         var headers = response.Content.Headers;
-        (ContentType, Length) = (SanitizeContentType(headers.ContentType), headers.ContentLength);
+        ContentType = SanitizeContentType(headers.ContentType);
+        Length = headers.ContentLength;
         var encoding = string.Join(',', headers.ContentEncoding);
         ContentEncoding = encoding.Length > 0 ? "gzip" : null;
-        Error = (int)response.StatusCode != StatusCodes.Status200OK ? $"returned HTTP {(int)response.StatusCode} for the metrics request"
-            : encoding is not ("" or "gzip") ? "returned an unexpected Content-Encoding"
-            : Length > MaxBodySize ? $"returned a metrics response of {Length} bytes (the limit is {MaxBodySize})"
-            : null;
+        Error = Validate((int)response.StatusCode, encoding, Length);
     }
 
     /// <summary>The reason why the response cannot be forwarded, or null if it is valid.</summary>
@@ -64,16 +64,22 @@ internal sealed class MemberMetricsResponse : IDisposable
     private TimeSpan HandshakeTime { get; init; }
 
     /// <summary>Returns the sample that the parser read from the body, or null if the body did not contain etcd's metrics.</summary>
-    public MemberMetricsSample? CreateSample(MemberMetricsParser parser) =>
-        parser.Build(RequestedAt) is { } sample
-            ? sample with
-            {
-                RespondedAt = RespondedAt,
-                ResponseTime = RespondedAt - ConnectedAt,
-                HandshakeTime = HandshakeTime,
-                Uptime = RespondedAtUtc.ToUnixTimeSeconds() - sample.StartTimeSeconds is > 0 and var age ? TimeSpan.FromSeconds(age) : null,
-            }
-            : null;
+    public MemberMetricsSample? CreateSample(MemberMetricsParser parser)
+    {
+        if (parser.Build(RequestedAt) is not { } sample)
+        {
+            return null;
+        }
+
+        var uptimeSeconds = RespondedAtUtc.ToUnixTimeSeconds() - sample.StartTimeSeconds;
+        return sample with
+        {
+            RespondedAt = RespondedAt,
+            ResponseTime = RespondedAt - ConnectedAt,
+            HandshakeTime = HandshakeTime,
+            Uptime = uptimeSeconds is { } seconds && seconds > 0 ? TimeSpan.FromSeconds(seconds) : null,
+        };
+    }
 
     /// <param name="cluster">Provides the metrics URL of the members and the TLS credentials for https.</param>
     /// <param name="accept">The value of the Accept header, or an empty string to accept any format.</param>
@@ -84,7 +90,8 @@ internal sealed class MemberMetricsResponse : IDisposable
         var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.CreateClientOptions(url.Host) : null;
         tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
         var requestedAt = cluster.Time.Now();
-        var (connectedAt, socket) = (requestedAt, MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint));
+        var connectedAt = requestedAt;
+        var socket = MetricsUrlTemplate.GetSocket(cluster.Configuration, endpoint);
         var handshake = TimeSpan.Zero;
         var http = HttpClientFactory.Create(
             tls, Timeout.InfiniteTimeSpan, socket, () => connectedAt = cluster.Time.Now(), duration => handshake = duration);
@@ -119,6 +126,21 @@ internal sealed class MemberMetricsResponse : IDisposable
     {
         _response.Dispose();
         _http.Dispose();
+    }
+
+    private static string? Validate(int status, string encoding, long? length)
+    {
+        if (status != StatusCodes.Status200OK)
+        {
+            return $"returned HTTP {status} for the metrics request";
+        }
+
+        if (encoding is not ("" or "gzip"))
+        {
+            return "returned an unexpected Content-Encoding";
+        }
+
+        return length > MaxBodySize ? $"returned a metrics response of {length} bytes (the limit is {MaxBodySize})" : null;
     }
 
     /// <summary>

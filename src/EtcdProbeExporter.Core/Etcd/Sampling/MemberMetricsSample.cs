@@ -134,8 +134,9 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
         var idle = MaxIdleBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
 
         // A response is about as large as its heartbeat. With a long heartbeat interval, both stay below the limit for idle traffic.
-        var heartbeats = Status is { Leader: not 0 and var leader } && leader != Status.MemberId ? GetReceivedSince(other, leader) : 0;
-        return sent.Max() - sent.Min() > (heartbeats > 0 ? Math.Clamp(0.7 * heartbeats, idle / 2, idle) : idle);
+        var heartbeats = Status is { HasLeader: true, ClaimsLeadership: false } ? GetReceivedSince(other, Status.Leader) : 0;
+        var threshold = heartbeats > 0 ? Math.Clamp(0.7 * heartbeats, idle / 2, idle) : idle;
+        return sent.Max() - sent.Min() > threshold;
     }
 
     /// <summary>

@@ -12,7 +12,8 @@ internal static class MemberMetricsSummarizer
     /// <param name="samples">At least one sample, oldest first.</param>
     public static MemberMetricsSummary Summarize(ImmutableArray<MemberMetricsSample> samples)
     {
-        var (first, last) = (samples[0], samples[^1]);
+        var first = samples[0];
+        var last = samples[^1];
         var handshakes = samples.TakeLast(3).Select(sample => sample.HandshakeTime).Order().ToList();
         var summary = new MemberMetricsSummary
         {
@@ -54,10 +55,8 @@ internal static class MemberMetricsSummarizer
             PeerReceivedBytesPerSecond = last.ReceivedFromPeers.Count == 0 ? null
                 : Increase(static sample => sample.ReceivedFromPeers.Values.Sum()) / seconds,
             CpuCores = Increase(static sample => sample.CpuSeconds) / seconds,
-            MeanGcPause = Increase(static sample => sample.GcPauses) is >= 1 and var pauses
-                && Increase(static sample => sample.GcPauseSeconds) is { } paused && paused <= seconds * pauses
-                    ? TimeSpan.FromSeconds(paused / pauses)
-                    : null,
+            MeanGcPause = GetMeanGcPause(
+                Increase(static sample => sample.GcPauses), Increase(static sample => sample.GcPauseSeconds), seconds),
 
             // This metric is the commit index. It is 0 while the member starts, and then jumps to the index in the WAL.
             WritesPerSecond = first.CommittedProposals > 0 ? Increase(static sample => sample.CommittedProposals) / seconds : null,
@@ -71,7 +70,21 @@ internal static class MemberMetricsSummarizer
             PendingWatchEvents = samples.Min(sample => sample.PendingWatchEvents),
         };
 
-        double? Increase(Func<MemberMetricsSample, double?> counter) => counter(last) - counter(first) is >= 0 and var added ? added : null;
+        double? Increase(Func<MemberMetricsSample, double?> counter)
+        {
+            var added = counter(last) - counter(first);
+            return added is >= 0 ? added : null;
+        }
+    }
+
+    private static TimeSpan? GetMeanGcPause(double? pauses, double? pausedSeconds, double windowSeconds)
+    {
+        if (pauses is not { } count || pausedSeconds is not { } paused)
+        {
+            return null;
+        }
+
+        return count >= 1 && paused <= windowSeconds * count ? TimeSpan.FromSeconds(paused / count) : null;
     }
 
     private static TimeSpan? GetTimeSinceIncrease(ImmutableArray<MemberMetricsSample> samples, Func<MemberMetricsSample, double> counter)
@@ -96,7 +109,8 @@ internal static class MemberMetricsSummarizer
     private static LatencyHistogram? GetRecent(
         ImmutableArray<MemberMetricsSample> samples, Func<MemberMetricsSample, LatencyHistogram?> getHistogram)
     {
-        var (last, count) = (samples[^1], getHistogram(samples[^1])?.Count);
+        var last = samples[^1];
+        var count = getHistogram(last)?.Count;
         var start = samples.LastOrDefault(s => last.RequestedAt - s.RequestedAt >= RecentWindow && getHistogram(s)?.Count < count);
         return Subtract(getHistogram(last), getHistogram(start ?? samples[0]));
     }

@@ -17,15 +17,21 @@ internal static class MetricLineReader
     public static async Task<(MemberMetricsSample? Sample, MemberMetricsError? Error)> FetchSampleAsync(
         ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
-        var (requestedAt, parser) = (cluster.Time.Now(), new MemberMetricsParser());
+        var requestedAt = cluster.Time.Now();
+        var parser = new MemberMetricsParser();
         using var timeout = new CancellationTokenSource(FetchTimeout, cluster.Time);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            using var response = await MemberMetricsResponse.FetchAsync(cluster, endpoint, "", deadline.Token);
-            if ((response.Error ?? (response.ContentEncoding is null ? null : "returned an unexpected Content-Encoding")) is { } error)
+            using var response = await MemberMetricsResponse.FetchAsync(cluster, endpoint, accept: "", deadline.Token);
+            if (response.Error is { } responseError)
             {
-                return (null, new(requestedAt, error));
+                return (null, new(requestedAt, responseError));
+            }
+
+            if (response.ContentEncoding is not null)
+            {
+                return (null, new(requestedAt, "returned an unexpected Content-Encoding"));
             }
 
             await ReadAsync(response.Body, parser.AddLine, deadline.Token);
@@ -49,8 +55,10 @@ internal static class MetricLineReader
     public static async Task ReadAsync(Stream body, Action<ReadOnlySpan<byte>> onLine, CancellationToken cancellationToken)
     {
         using var buffer = MemoryPool<byte>.Shared.Rent(BufferSize);
-        var (buffered, total) = (0, 0L);
-        while (await body.ReadAsync(buffer.Memory[buffered..BufferSize], cancellationToken) is > 0 and var read)
+        var buffered = 0;
+        var total = 0L;
+        int read;
+        while ((read = await body.ReadAsync(buffer.Memory[buffered..BufferSize], cancellationToken)) > 0)
         {
             total += read;
             buffered = ProcessLines(buffer.Memory.Span[..(buffered + read)], onLine);
@@ -69,9 +77,11 @@ internal static class MetricLineReader
     private static int ProcessLines(Span<byte> buffer, Action<ReadOnlySpan<byte>> onLine)
     {
         var rest = buffer;
-        for (int end; (end = rest.IndexOf((byte)'\n')) >= 0; rest = rest[(end + 1)..])
+        int end;
+        while ((end = rest.IndexOf((byte)'\n')) >= 0)
         {
             onLine(rest[..end]);
+            rest = rest[(end + 1)..];
         }
 
         rest.CopyTo(buffer);

@@ -34,7 +34,8 @@ internal sealed record Signal(string Name, string Series, SignalKind Kind, Signa
     public SignalChange? Compare(SignalPeriod before, SignalPeriod after)
     {
         // A short baseline may have no observation of a mean, such as the RTT that etcd records every 30 seconds.
-        if ((before.Measure(this) ?? before.End.GetMeanSinceStart(this)) is not { } from || after.Measure(this) is not { } to)
+        var baseline = before.Measure(this) ?? before.End.GetMeanSinceStart(this);
+        if (baseline is not { } from || after.Measure(this) is not { } to)
         {
             return null;
         }

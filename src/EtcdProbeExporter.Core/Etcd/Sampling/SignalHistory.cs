@@ -53,11 +53,12 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
     /// <summary>
     /// Returns about a minute that ended a margin before the given time, or else the first period if it ended by then. Otherwise null.
     /// </summary>
-    public SignalPeriod? GetPeriodBefore(Instant onset) =>
-        GetPeriodUntil(Math.Max(1, Readings.Count(reading => reading.At <= onset - Margin) - 1), BaselineLength) is { } period
-        && period.End.At <= onset
-            ? period
-            : null;
+    public SignalPeriod? GetPeriodBefore(Instant onset)
+    {
+        var lastBeforeMargin = Readings.Count(reading => reading.At <= onset - Margin) - 1;
+        var period = GetPeriodUntil(Math.Max(1, lastBeforeMargin), BaselineLength);
+        return period is not null && period.End.At <= onset ? period : null;
+    }
 
     /// <summary>
     /// Returns whether a counted event keeps returning: it has occurred at least twice, and with a pause of several seconds on average. One
@@ -67,8 +68,13 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
     {
         var periods = Readings.Zip(Readings.Skip(1), (start, end) => new SignalPeriod(start, end))
             .Where(period => period.Measure(signal) > 0).ToList();
-        return periods is [var first, .., var last]
-            && last.Start.At - first.End.At >= (periods.Sum(period => period.Measure(signal)!.Value) - 1) * MinMeanPause;
+        if (periods is not [var first, .., var last])
+        {
+            return false;
+        }
+
+        var events = periods.Sum(period => period.Measure(signal)!.Value);
+        return last.Start.At - first.End.At >= (events - 1) * MinMeanPause;
     }
 
     /// <summary>Returns the shortest period of at least the given length, or as much of it as the process has been sampled.</summary>
@@ -80,8 +86,7 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
         }
 
         var earlier = Readings.Take(index).Where(end.IsSameProcess).ToList();
-        return (earlier.FindLast(reading => end.At - reading.At >= length) ?? earlier.FirstOrDefault()) is { } start
-            ? new SignalPeriod(start, end)
-            : null;
+        var start = earlier.FindLast(reading => end.At - reading.At >= length) ?? earlier.FirstOrDefault();
+        return start is null ? null : new SignalPeriod(start, end);
     }
 }

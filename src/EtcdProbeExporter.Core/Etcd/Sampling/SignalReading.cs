@@ -20,8 +20,19 @@ internal sealed record SignalReading(Instant At, ImmutableArray<double> Values, 
     /// <summary>Returns the position of the series to which a line of the text format belongs, or null if no signal uses it.</summary>
     public static int? FindPosition(ReadOnlySpan<byte> line)
     {
-        var (nameEnd, labelEnd) = (line.IndexOfAny("{ "u8), line.IndexOfAny(",}"u8));
-        return nameEnd < 0 ? null : Find(line[..nameEnd]) ?? (labelEnd > nameEnd ? Find(line[..labelEnd]) : null);
+        var nameEnd = line.IndexOfAny("{ "u8);
+        if (nameEnd < 0)
+        {
+            return null;
+        }
+
+        if (Find(line[..nameEnd]) is { } byName)
+        {
+            return byName;
+        }
+
+        var firstLabelEnd = line.IndexOfAny(",}"u8);
+        return firstLabelEnd > nameEnd ? Find(line[..firstLabelEnd]) : null;
 
         static int? Find(ReadOnlySpan<byte> series)
         {
@@ -58,8 +69,14 @@ internal sealed record SignalPeriod(SignalReading Start, SignalReading End)
         SignalKind.Count => GetIncrease(signal.Series),
         SignalKind.CountAbove => End[signal.Series] > 0 ? GetIncrease(signal.Inputs[1]) - GetIncrease(signal.Series) : null,
         SignalKind.Rate => GetIncrease(signal.Series) / Seconds,
-        _ => GetIncrease($"{signal.Series}_count") is >= 1 and var count ? GetIncrease($"{signal.Series}_sum") / count : null,
+        _ => GetMean(signal.Series),
     };
+
+    private double? GetMean(string series)
+    {
+        var count = GetIncrease($"{series}_count");
+        return count is >= 1 ? GetIncrease($"{series}_sum") / count : null;
+    }
 
     private double? GetIncrease(string series) => End.At > Start.At && End[series] >= Start[series] ? End[series] - Start[series] : null;
 }

@@ -37,10 +37,9 @@ internal sealed record SlowRequestTrend
     public SlowRequestTrend Update(MemberMetricsSample? previous, MemberMetricsSample sample, MemberMetricsSummary summary)
     {
         // Without an earlier sample, the counter covers the time since the process started.
-        var (added, elapsed) = previous is null
-            ? (sample.SlowRequests, sample.Uptime)
-            : (sample.SlowRequests - previous.SlowRequests, sample.RequestedAt - previous.RequestedAt);
-        if (added is not (>= 0 and { } count) || elapsed is not { Ticks: > 0 } time)
+        var added = previous is null ? sample.SlowRequests : sample.SlowRequests - previous.SlowRequests;
+        var elapsed = previous is null ? sample.Uptime : sample.RequestedAt - previous.RequestedAt;
+        if (added is not { } count || count < 0 || double.IsNaN(count) || elapsed is not { Ticks: > 0 } time)
         {
             return this with { Rise = null };
         }
@@ -59,9 +58,10 @@ internal sealed record SlowRequestTrend
             return null;
         }
 
-        var (now, windowStart) = (summary.SampledAt, summary.SampledAt - summary.Window);
+        var now = summary.SampledAt;
+        var windowStart = now - summary.Window;
         var countBefore = Math.Max(0, PastCount - (rate * summary.Window.TotalMinutes));
-        var usual = now - Rise?.FirstSeenAt < UsualRetention ? Rise!.UsualPerMinute : countBefore / minutesBefore;
+        var usual = Rise is not null && now - Rise.FirstSeenAt < UsualRetention ? Rise.UsualPerMinute : countBefore / minutesBefore;
 
         // A short past without slow requests proves little, so the limit allows for one that it may have missed.
         var limit = Math.Max(MinPerMinute, MinFactor * (usual + (1 / minutesBefore))) * (Rise is null ? 1 : Hysteresis);

@@ -52,7 +52,8 @@ internal sealed record StorageSamples(IReadOnlyList<MemberMetricsSample> Samples
             return new StorageSamples([], error);
         }
 
-        var (latest, at) = (samples[^1], samples[^1].RequestedAt + MemberMetricsHistory.Jitter);
+        var latest = samples[^1];
+        var at = latest.RequestedAt + MemberMetricsHistory.Jitter;
         var previous = samples.FindLast(sample => at - sample.RequestedAt >= SampleInterval) ?? first;
         return new StorageSamples(at - previous.RequestedAt >= SecondSampleDelay ? [previous, latest] : [latest], error)
         {
