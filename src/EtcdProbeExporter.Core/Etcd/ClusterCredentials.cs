@@ -44,7 +44,8 @@ internal sealed partial class ClusterCredentials
     {
         var credentials = new ClusterCredentials(cluster);
         credentials.Refresh();
-        (credentials._logger, credentials._version) = (logger, 0);
+        credentials._logger = logger;
+        credentials._version = 0;
         return credentials.Errors is [var error, ..] ? (null, error) : (credentials, null);
     }
 
@@ -88,7 +89,9 @@ internal sealed partial class ClusterCredentials
         (var reloaded, error) = TlsCredentials.Create(material);
         if (reloaded is not null)
         {
-            (_tls, _version) = (reloaded, _version + 1);
+            var nextVersion = _version + 1;
+            _tls = reloaded;
+            _version = nextVersion; // The version is written last, because EndpointConnection reads it first.
             Log.TlsReloaded(_logger, _cluster.Name);
         }
 
@@ -98,15 +101,20 @@ internal sealed partial class ClusterCredentials
     private string? ReloadPassword(string path)
     {
         string? readError = null;
-        var (password, parseError) = ReadFile("password_file", path, ref readError) is { } file
-            ? AuthConfiguration.ParsePasswordFile(file.Text) : default;
+        if (ReadFile("password_file", path, ref readError) is not { } file)
+        {
+            return readError;
+        }
+
+        var (password, parseError) = AuthConfiguration.ParsePasswordFile(file.Text);
         if (password is not null && password != _password)
         {
-            (_password, _version) = (password, _version + 1);
+            _password = password;
+            _version++;
             Log.PasswordReloaded(_logger, _cluster.Name);
         }
 
-        return parseError is null ? readError : $"password_file {path}: {parseError}";
+        return parseError is null ? null : $"password_file {path}: {parseError}";
     }
 
     /// <param name="error">Receives the error for the first file that cannot be read.</param>

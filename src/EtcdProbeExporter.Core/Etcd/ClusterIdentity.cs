@@ -94,7 +94,8 @@ internal sealed class ClusterIdentity
 
     private void SetId(ulong id, bool isSettled)
     {
-        (_id, _isSettled) = (id, isSettled);
+        _id = id;
+        _isSettled = isSettled;
         _confirmedEndpoints.Clear();
         _confirmedEndpoints.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == id));
     }

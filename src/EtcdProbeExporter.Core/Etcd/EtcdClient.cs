@@ -170,9 +170,7 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
         var request = new StatusRequest();
         var response = await CallAsync(
             _etcd.MaintenanceClient.StatusAsync, request, timeout, cancellationToken, isTokenOptional: true);
-        if (response.IsOk
-            || !(AuthTokenProvider.IsTokenRejected(response.Failure)
-                || FailureReasons.Classify(response.Failure) == FailureReason.PermissionDenied))
+        if (response.IsOk || !IsAccessDenied(response.Failure))
         {
             return response;
         }
@@ -200,7 +198,7 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
     public async Task<GrpcFailure?> PingAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         var response = await connection.UnaryAsync(
-            _etcd.ClusterClient.MemberListAsync, new MemberListRequest { Linearizable = false }, timeout, null, cancellationToken);
+            _etcd.ClusterClient.MemberListAsync, new MemberListRequest { Linearizable = false }, timeout, headers: null, cancellationToken);
         return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? null : response.Failure;
     }
 
@@ -254,6 +252,12 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
     public Task<GrpcCallResult<LeaseRevokeResponse>> RevokeLeaseAsync(long id, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(_etcd.LeaseClient.LeaseRevokeAsync, new LeaseRevokeRequest { ID = id }, timeout, cancellationToken);
 
+    private static bool IsAccessDenied(GrpcFailure failure) =>
+        AuthTokenProvider.IsTokenRejected(failure) || FailureReasons.Classify(failure) == FailureReason.PermissionDenied;
+
+    private static bool NeedsNewToken(GrpcFailure failure, bool assumesAuthDisabled) =>
+        assumesAuthDisabled ? IsAccessDenied(failure) : AuthTokenProvider.IsTokenRejected(failure);
+
     private static Marshaller<T> CreateMarshaller<T>(MessageParser<T> parser)
         where T : IMessage<T> => new(message => message.ToByteArray(), parser.ParseFrom);
 
@@ -278,13 +282,12 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
         CancellationToken cancellationToken, int? requiredConnection = null, bool isTokenOptional = false)
         where TResponse : class =>
         tokenProvider is null
-            ? connection.UnaryAsync(method, request, timeout, null, cancellationToken, requiredConnection)
+            ? connection.UnaryAsync(method, request, timeout, headers: null, cancellationToken, requiredConnection)
             : CallAsync(tokenProvider, method, request, timeout, requiredConnection, isTokenOptional, cancellationToken);
 
     private async Task<GrpcCallResult<TResponse>> CallAsync<TRequest, TResponse>(
         AuthTokenProvider tokenProvider, Func<TRequest, CallOptions, AsyncUnaryCall<TResponse>> method, TRequest request, TimeSpan timeout,
-        int? requiredConnection,
-        bool isTokenOptional, CancellationToken cancellationToken)
+        int? requiredConnection, bool isTokenOptional, CancellationToken cancellationToken)
         where TResponse : class
     {
         var startedAt = time.GetTimestamp();
@@ -310,9 +313,7 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
             // Authentication may have been enabled since the member reported it as disabled. Without a token, etcd takes the user from the
             // client certificate (etcd server/etcdserver/v3_server.go, AuthInfoFromCtx), and that user may have no permissions.
             var assumesAuthDisabled = headers is null && failure is null;
-            if (result.IsOk
-                || !(AuthTokenProvider.IsTokenRejected(result.Failure)
-                    || (assumesAuthDisabled && FailureReasons.Classify(result.Failure) == FailureReason.PermissionDenied)))
+            if (result.IsOk || !NeedsNewToken(result.Failure, assumesAuthDisabled))
             {
                 return result;
             }
@@ -344,6 +345,12 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
         }
 
         var headers = _headers;
-        return (ReferenceEquals(headers?[0].Value, token) ? headers : _headers = new Metadata { { "token", token } }, null);
+        if (!ReferenceEquals(headers?[0].Value, token))
+        {
+            headers = new Metadata { { "token", token } };
+            _headers = headers;
+        }
+
+        return (headers, null);
     }
 }

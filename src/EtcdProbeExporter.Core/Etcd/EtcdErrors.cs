@@ -27,8 +27,18 @@ internal static class EtcdErrors
     /// Returns the server's message if it does not support the operation, or null for any other failure. Every etcd release supports all
     /// operations that the exporter uses.
     /// </summary>
-    public static string? FindUnsupportedMessage(GrpcFailure failure) =>
-        failure.Kind != GrpcFailureKind.Status ? null
-        : Array.Find(UnsupportedPrefixes, text => failure.Detail.StartsWith(text, StringComparison.Ordinal))
-            ?? (failure.Code == StatusCode.Unimplemented ? failure.Detail : null);
+    public static string? FindUnsupportedMessage(GrpcFailure failure)
+    {
+        if (failure.Kind != GrpcFailureKind.Status)
+        {
+            return null;
+        }
+
+        if (Array.Find(UnsupportedPrefixes, text => failure.Detail.StartsWith(text, StringComparison.Ordinal)) is { } prefix)
+        {
+            return prefix;
+        }
+
+        return failure.Code == StatusCode.Unimplemented ? failure.Detail : null;
+    }
 }

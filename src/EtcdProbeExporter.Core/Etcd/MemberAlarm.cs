@@ -33,8 +33,9 @@ internal readonly record struct MemberAlarm(AlarmKind Kind, ulong MemberId)
             return 0;
         }
 
-        var digits = error.AsSpan(start + Name.Length).TrimStart();
-        var length = digits.IndexOfAnyExceptInRange('0', '9');
-        return ulong.TryParse(length < 0 ? digits : digits[..length], NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : 0;
+        var rest = error.AsSpan(start + Name.Length).TrimStart();
+        var end = rest.IndexOfAnyExceptInRange('0', '9');
+        var digits = end < 0 ? rest : rest[..end];
+        return ulong.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : 0;
     }
 }

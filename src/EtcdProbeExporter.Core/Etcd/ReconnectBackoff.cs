@@ -17,14 +17,22 @@ internal sealed class ReconnectBackoff(TimeSpan probeInterval)
     private string? _addresses;
 
     /// <summary>Resets the backoff after the endpoint responds.</summary>
-    public void Reset() => (_delay, _nextAttemptAt) = (TimeSpan.Zero, null);
+    public void Reset()
+    {
+        _delay = TimeSpan.Zero;
+        _nextAttemptAt = null;
+    }
 
     /// <summary>Returns whether an attempt is allowed now, and records the attempt if so.</summary>
     /// <param name="now">The current monotonic time.</param>
     public bool TryStartAttempt(Instant now, string addresses)
     {
         var hasAddressChanged = _addresses is not null && addresses.Length > 0 && addresses != _addresses;
-        _addresses = addresses.Length > 0 ? addresses : _addresses;
+        if (addresses.Length > 0)
+        {
+            _addresses = addresses;
+        }
+
         if (hasAddressChanged)
         {
             _delay = TimeSpan.Zero;

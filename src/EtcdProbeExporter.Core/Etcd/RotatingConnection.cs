@@ -66,8 +66,8 @@ internal sealed partial class RotatingConnection : IDisposable
         {
             lock (_attemptLock)
             {
-                return Current.Connection.IdleSince is { } since && _latestAttempt is var (at, isAccepted) && at >= since
-                    ? isAccepted
+                return Current.Connection.IdleSince is { } since && _latestAttempt is { } attempt && attempt.At >= since
+                    ? attempt.IsAccepted
                     : null;
             }
         }
@@ -140,13 +140,14 @@ internal sealed partial class RotatingConnection : IDisposable
         if (_cluster.Time.Now() >= _nextCheckAt)
         {
             var isOld = _cluster.Time.Now() - _current.OpenedAt >= Lifetime * _jitterFactor;
-            var isCurrent = (!isOld && _current.CredentialsVersion == _cluster.Credentials.Version)
-                || await TryReplaceAsync(validate, cancellationToken);
+            var needsReplacement = isOld || _current.CredentialsVersion != _cluster.Credentials.Version;
+            var isCurrent = !needsReplacement || await TryReplaceAsync(validate, cancellationToken);
             _nextCheckAt = _cluster.Time.Now() + ((isCurrent ? CheckInterval : DelayAfterFailure) * _jitterFactor);
         }
 
         // If the connection is not idle now, it cannot reach the idle limit for at least two timeouts.
-        var (interval, timeout) = (_cluster.Probe.Interval, _cluster.Probe.Timeout);
+        var interval = _cluster.Probe.Interval;
+        var timeout = _cluster.Probe.Timeout;
         var delay = _current.Connection.IdleSince is null && timeout > interval ? timeout : interval;
         return delay.AtMost(CheckInterval) * _jitterFactor;
     }
@@ -258,7 +259,8 @@ internal sealed partial class RotatingConnection : IDisposable
         var retired = candidate; // This ends up as whichever connection is no longer needed.
         try
         {
-            var (key, timeout) = (_cluster.Keys.Cluster, _cluster.Probe.Timeout);
+            var key = _cluster.Keys.Cluster;
+            var timeout = _cluster.Probe.Timeout;
             if (requiresRead && !(await candidate.Client.GetAsync(key, serializable: false, timeout, cancellationToken)).IsOk)
             {
                 return false;

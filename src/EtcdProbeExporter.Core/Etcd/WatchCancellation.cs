@@ -14,18 +14,29 @@ internal static class WatchCancellation
     private const string StatusPrefix = "rpc error: code = ";
     private const string DescriptionSeparator = " desc = ";
 
-    public static GrpcFailure ToFailure(WatchResponse canceled)
+    public static GrpcFailure ToFailure(WatchResponse canceled) => GrpcFailure.FromStatus(StatusCode.Unknown, Describe(canceled));
+
+    private static string Describe(WatchResponse canceled)
     {
-        var reason = canceled.CancelReason;
-        if (reason.StartsWith(StatusPrefix, StringComparison.Ordinal)
-            && reason.IndexOf(DescriptionSeparator, StringComparison.Ordinal) is var index and > 0)
+        var reason = RemoveStatusPrefix(canceled.CancelReason);
+        if (reason.Length > 0)
         {
-            reason = reason[(index + DescriptionSeparator.Length)..];
+            return reason;
         }
 
-        var text = reason.Length > 0 ? reason
-            : canceled.CompactRevision > 0 ? $"{EtcdErrors.Compacted} (compact revision {canceled.CompactRevision})"
+        return canceled.CompactRevision > 0
+            ? $"{EtcdErrors.Compacted} (compact revision {canceled.CompactRevision})"
             : "the server canceled the watch without a reason";
-        return GrpcFailure.FromStatus(StatusCode.Unknown, text);
+    }
+
+    private static string RemoveStatusPrefix(string reason)
+    {
+        if (!reason.StartsWith(StatusPrefix, StringComparison.Ordinal))
+        {
+            return reason;
+        }
+
+        var index = reason.IndexOf(DescriptionSeparator, StringComparison.Ordinal);
+        return index > 0 ? reason[(index + DescriptionSeparator.Length)..] : reason;
     }
 }
