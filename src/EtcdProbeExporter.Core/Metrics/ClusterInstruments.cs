@@ -64,8 +64,8 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
 
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => PostUpdate(() =>
     {
-        if (probeEvent is ProbeEvent.ProbingStarted or ProbeEvent.ProbingStopped && endpoint is not null
-            && _endpoints.Remove(endpoint.Label, out var removed))
+        var isStartOrStop = probeEvent is ProbeEvent.ProbingStarted or ProbeEvent.ProbingStopped;
+        if (isStartOrStop && endpoint is not null && _endpoints.Remove(endpoint.Label, out var removed))
         {
             removed.Remove();
             _featureSeries.RemoveEndpoint(endpoint.Label);
@@ -76,7 +76,8 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
             _endpoints.Add(address.Label, new EndpointInstruments(_metrics, _cluster.Name, address.Label));
         }
 
-        if ((endpoint is null ? _probeSeries : _endpoints.GetValueOrDefault(endpoint.Label)?.Probes) is { } series)
+        var series = endpoint is null ? _probeSeries : _endpoints.GetValueOrDefault(endpoint.Label)?.Probes;
+        if (series is not null)
         {
             series.Record(probeEvent);
             _metrics.RecordSchedulerLag(probeEvent);

@@ -115,8 +115,8 @@ internal static class EndpointMetrics
                 + "The series remains while the member is down, so that alerts can name the member. "
                 + "Absent if the member is unknown or the endpoint does not point to a single member.",
             ["member_id", "member_name"],
-            e => e.Probes.Kind != EndpointKind.Gateway && e.Cluster.View.FindMember(e.Probes) is var (id, name)
-                ? [EtcdId.Format(id), name]
+            e => e.Probes.Kind != EndpointKind.Gateway && e.Cluster.View.FindMember(e.Probes) is { } member
+                ? [EtcdId.Format(member.Id), member.Name]
                 : null)
         .States(
             "etcd_probe_endpoint_state",
@@ -244,12 +244,15 @@ internal static class EndpointMetrics
     private static string GetDisplayName(EvaluatedEndpoint endpoint)
     {
         var view = endpoint.Cluster.View;
-        return FindMember(endpoint.Endpoint) is (var id, { Length: > 0 } name)
-            && !MemberNames.IsShared(name, view.MemberList)
-            && endpoint.Cluster.Endpoints.Count(other => FindMember(other)?.Id == id) == 1
-                ? name
-                : endpoint.Probes.Address is { IsLoopback: true, Name: null } ? $"{endpoint.Endpoint.Label} on {MachineName}"
-                : endpoint.Endpoint.Label;
+        if (FindMember(endpoint.Endpoint) is { Name.Length: > 0 } member
+            && !MemberNames.IsShared(member.Name, view.MemberList)
+            && endpoint.Cluster.Endpoints.Count(other => FindMember(other)?.Id == member.Id) == 1)
+        {
+            return member.Name;
+        }
+
+        var label = endpoint.Endpoint.Label;
+        return endpoint.Probes.Address is { IsLoopback: true, Name: null } ? $"{label} on {MachineName}" : label;
 
         (ulong Id, string Name)? FindMember(EndpointHealth e) => e.Probes.Kind == EndpointKind.Gateway ? null : view.FindMember(e.Probes);
     }

@@ -46,8 +46,12 @@ internal sealed class MetricTable<T>(params string[] subjectLabels)
         string[] states = [.. all];
         return Add(MetricType.Gauge, name, help, [label], (source, write) =>
         {
-            var current = getCurrent(source);
-            foreach (var state in current is null ? [] : states)
+            if (getCurrent(source) is not { } current)
+            {
+                return;
+            }
+
+            foreach (var state in states)
             {
                 write(state == current ? 1 : 0, state);
             }
@@ -176,7 +180,12 @@ internal static class Label
 /// <summary>Converts non-numeric values to gauge values.</summary>
 internal static class GaugeValue
 {
-    public static double? FromBoolean(bool? value) => value is { } known ? (known ? 1 : 0) : null;
+    public static double? FromBoolean(bool? value) => value switch
+    {
+        true => 1,
+        false => 0,
+        null => null,
+    };
 
     public static double? ToUnixSeconds(DateTimeOffset? at) => at is { } known ? known.ToUnixTimeMilliseconds() / 1000.0 : null;
 }

@@ -58,10 +58,13 @@ internal sealed class NativeBuckets
     public void WriteTo(Histogram message)
     {
         // The zero threshold marks a histogram as native even before its first observation.
-        (message.Schema, message.ZeroThreshold, message.ZeroCount) = (_schema, ZeroThreshold, _zeroCount);
+        message.ZeroThreshold = ZeroThreshold;
+        message.ZeroCount = _zeroCount;
+        message.Schema = _schema;
         message.PositiveSpan.Clear();
         message.PositiveDelta.Clear();
-        var (nextIndex, previousCount) = (0, 0L);
+        var nextIndex = 0;
+        var previousCount = 0L;
         for (var i = 0; i < _counts.Length; i++)
         {
             if (_counts[i] == 0)
@@ -112,7 +115,9 @@ internal sealed class NativeBuckets
             return 0;
         }
 
-        var (steps, first, last) = (0, index, index);
+        var steps = 0;
+        var first = index;
+        var last = index;
         if (_counts.Length > 0)
         {
             first = Math.Min(first, _firstIndex + Array.FindIndex(_counts, count => count > 0));
@@ -121,7 +126,9 @@ internal sealed class NativeBuckets
 
         while (last - first >= MaxBuckets)
         {
-            (steps, first, last) = (steps + 1, Downscale(first, 1), Downscale(last, 1));
+            steps++;
+            first = Downscale(first, steps: 1);
+            last = Downscale(last, steps: 1);
         }
 
         // Allocate spare buckets, so that the array is not copied repeatedly during the first observations.
@@ -136,7 +143,9 @@ internal sealed class NativeBuckets
             }
         }
 
-        (_schema, _firstIndex, _counts) = (_schema - steps, first, counts);
+        _schema -= steps;
+        _firstIndex = first;
+        _counts = counts;
         return steps;
     }
 }

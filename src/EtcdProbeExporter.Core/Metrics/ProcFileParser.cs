@@ -11,11 +11,20 @@ internal static class ProcFileParser
     /// <summary>Returns the boot time from <c>/proc/stat</c>, in seconds since the Unix epoch.</summary>
     public static double? ParseBootTime(string stat) => ParseLineValue("btime ", stat);
 
-    private static double? ParseLineValue(string prefix, string text) =>
-        Array.Find(text.Split('\n'), line => line.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..].Trim()
-            .Split(' ')[0] switch
+    private static double? ParseLineValue(string prefix, string text)
+    {
+        var line = Array.Find(text.Split('\n'), candidate => candidate.StartsWith(prefix, StringComparison.Ordinal));
+        if (line is null)
         {
-            "unlimited" => double.PositiveInfinity,
-            var token => ulong.TryParse(token, NumberStyles.None, null, out var number) ? number : null,
-        };
+            return null;
+        }
+
+        var token = line[prefix.Length..].Trim().Split(' ')[0];
+        if (token == "unlimited")
+        {
+            return double.PositiveInfinity;
+        }
+
+        return ulong.TryParse(token, NumberStyles.None, provider: null, out var number) ? number : null;
+    }
 }

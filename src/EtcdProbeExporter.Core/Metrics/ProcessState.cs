@@ -11,11 +11,7 @@ internal sealed class ProcessState(string procPath = ProcessState.DefaultProcPat
     private const string DefaultProcPath = "/proc";
 
     // This is read only once, because btime changes whenever the wall clock is stepped. A changed start time looks like a restart.
-    public double? StartTime { get; } =
-        RegularFile.ReadTextOrNull($"{procPath}/self/stat") is { } text && ProcStat.Parse(text) is { } stat
-        && RegularFile.ReadTextOrNull($"{procPath}/stat") is { } system && ProcFileParser.ParseBootTime(system) is { } boot
-            ? boot + (stat.StartTicks / ProcStat.TicksPerSecond)
-            : null;
+    public double? StartTime { get; } = ReadStartTime(procPath);
 
     public ProcStat? Stat { get; private set; }
 
@@ -26,20 +22,33 @@ internal sealed class ProcessState(string procPath = ProcessState.DefaultProcPat
     /// <summary>Rereads the statistics and returns this instance.</summary>
     public ProcessState Refresh()
     {
-        Stat = RegularFile.ReadTextOrNull($"{procPath}/self/stat") is { } text ? ProcStat.Parse(text) : null;
+        Stat = ReadStat(procPath);
         OpenFiles = CountOpenFiles();
         MaxOpenFiles = RegularFile.ReadTextOrNull($"{procPath}/self/limits") is { } limits
             ? ProcFileParser.ParseMaxOpenFiles(limits) : null;
         return this;
     }
 
+    private static ProcStat? ReadStat(string directory) =>
+        RegularFile.ReadTextOrNull($"{directory}/self/stat") is { } text ? ProcStat.Parse(text) : null;
+
+    private static double? ReadStartTime(string directory)
+    {
+        if (ReadStat(directory) is not { } stat || RegularFile.ReadTextOrNull($"{directory}/stat") is not { } systemStat)
+        {
+            return null;
+        }
+
+        return ProcFileParser.ParseBootTime(systemStat) is { } bootTime ? bootTime + (stat.StartTicks / ProcStat.TicksPerSecond) : null;
+    }
+
     private int? CountOpenFiles()
     {
         // Since Linux 6.2, the size of this directory is the number of open descriptors (Documentation/filesystems/proc.rst). That is
         // cheaper than listing every entry.
-        if (procPath == DefaultProcPath && FileStatus.FromPath($"{DefaultProcPath}/self/fd") is { Size: > 0 and var open })
+        if (procPath == DefaultProcPath && FileStatus.FromPath($"{DefaultProcPath}/self/fd") is { Size: > 0 } status)
         {
-            return (int)open;
+            return (int)status.Size;
         }
 
         try

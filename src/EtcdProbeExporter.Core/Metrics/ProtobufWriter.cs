@@ -110,7 +110,9 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool includeClassi
 
     private static void FillHistogram(Histogram message, Series series)
     {
-        (message.SampleCount, message.SampleSum, message.StartTimestamp) = ((ulong)series.Count, series.Sum, series.StartedAt);
+        message.SampleCount = (ulong)series.Count;
+        message.SampleSum = series.Sum;
+        message.StartTimestamp = series.StartedAt;
         var sum = 0ul;
         for (var i = 0; i < message.Bucket.Count; i++)
         {

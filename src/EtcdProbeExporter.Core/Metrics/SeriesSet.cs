@@ -21,9 +21,12 @@ internal sealed class SeriesSet<T> : ISeriesSet
     /// <param name="subjectLabels">The values of the labels that identify the subject.</param>
     public SeriesSet(MetricFamilySet<T> families, params string[] subjectLabels)
     {
-        (_metrics, _subjectLabels, _startedAt) = (families.All, subjectLabels, families.Registry.Now.ToTimestamp());
+        _metrics = families.All;
+        _subjectLabels = subjectLabels;
+        _startedAt = families.Registry.Now.ToTimestamp();
         _series = Array.ConvertAll(_metrics, _ => Array.Empty<Series>());
-        (_recordSample, _updateSample) = (RecordSample, UpdateSample);
+        _recordSample = RecordSample;
+        _updateSample = UpdateSample;
     }
 
     /// <summary>Records an event. This can create series, but never removes any.</summary>

@@ -18,9 +18,7 @@ internal static class StatusMetrics
             "Always 1, labeled with the member ID (hex), name, etcd version and cluster ID (hex) of the member that responds at the endpoint. "
                 + "The version is empty if the exporter is denied permission to call Status. Absent while the member does not respond.",
             ["member_id", "member_name", "version", "cluster_id"],
-            e => e.Probes.Status is { } status ? GetMemberLabels(e, status.MemberId, status.Version, status.ClusterId)
-                : e.Probes.FallbackMetadata is { } headers ? GetMemberLabels(e, headers.MemberId, "", headers.ClusterId)
-                : null)
+            FindMemberLabels)
         .Info(
             "etcd_probe_member_leader_info",
             "Always 1, labeled with the leader that the member reports. "
@@ -85,8 +83,7 @@ internal static class StatusMetrics
             "etcd_probe_member_term_changes_total",
             "Total number of observed increases of the member's raft term. Multiple elections between two observations count as one. "
                 + "Absent if the endpoint does not represent an etcd member.",
-            e => e.Cluster.Changes.Leadership.TermIncreasedEndpoints.Contains(e.Probes.Address.Label) ? 1 : e.Probes.Kind.RepresentsMember()
-                ? 0 : null)
+            GetTermChangeIncrement)
         .Gauge(
             "etcd_probe_member_alarm",
             "1 for each active alarm that the member reports. "
@@ -99,8 +96,40 @@ internal static class StatusMetrics
     /// Before etcd 3.6, the quota alerts use etcd's own metrics, and would fire twice if this series were always present. Those metrics may
     /// not be scraped, so it is present while the write probes are stopped, which must not go unnoticed.
     /// </summary>
-    private static double? GetQuota(EvaluatedEndpoint e) => e.Probes.Status?.DbSizeQuota
-        ?? (DatabaseQuota.Find(e.Probes) is { } quota && e.Probes.Status?.DbSize >= quota * WriteGuard.QuotaThreshold ? quota : null);
+    private static double? GetQuota(EvaluatedEndpoint e)
+    {
+        if (e.Probes.Status is not { } status)
+        {
+            return null;
+        }
+
+        if (status.DbSizeQuota is { } reported)
+        {
+            return reported;
+        }
+
+        return DatabaseQuota.Find(e.Probes) is { } quota && status.DbSize >= quota * WriteGuard.QuotaThreshold ? quota : null;
+    }
+
+    private static double? GetTermChangeIncrement(EvaluatedEndpoint e)
+    {
+        if (e.Cluster.Changes.Leadership.TermIncreasedEndpoints.Contains(e.Probes.Address.Label))
+        {
+            return 1;
+        }
+
+        return e.Probes.Kind.RepresentsMember() ? 0 : null;
+    }
+
+    private static string[]? FindMemberLabels(EvaluatedEndpoint e)
+    {
+        if (e.Probes.Status is { } status)
+        {
+            return GetMemberLabels(e, status.MemberId, status.Version, status.ClusterId);
+        }
+
+        return e.Probes.FallbackMetadata is { } headers ? GetMemberLabels(e, headers.MemberId, version: "", headers.ClusterId) : null;
+    }
 
     private static string[] GetMemberLabels(EvaluatedEndpoint e, ulong id, string version, ulong cluster) =>
         [EtcdId.Format(id), GetMemberName(e, id), version, EtcdId.Format(cluster)];

@@ -25,12 +25,16 @@ internal sealed class BucketBoundNormalizingStream(Stream output) : Stream
 
     public override void Write(ReadOnlySpan<byte> buffer)
     {
-        if (_partialLine.WrittenCount > 0 && buffer.IndexOf((byte)'\n') is >= 0 and var first)
+        if (_partialLine.WrittenCount > 0)
         {
-            _partialLine.Write(buffer[..(first + 1)]);
-            WriteLines(_partialLine.WrittenSpan);
-            _partialLine.ResetWrittenCount();
-            buffer = buffer[(first + 1)..];
+            var newline = buffer.IndexOf((byte)'\n');
+            if (newline >= 0)
+            {
+                _partialLine.Write(buffer[..(newline + 1)]);
+                WriteLines(_partialLine.WrittenSpan);
+                _partialLine.ResetWrittenCount();
+                buffer = buffer[(newline + 1)..];
+            }
         }
 
         var end = buffer.LastIndexOf((byte)'\n') + 1;
@@ -65,13 +69,15 @@ internal sealed class BucketBoundNormalizingStream(Stream output) : Stream
 
     private void WriteLines(ReadOnlySpan<byte> lines)
     {
-        var (written, position) = (0, 0);
-        while (lines[position..].IndexOf(BoundLabelPrefix) is >= 0 and var found)
+        var written = 0;
+        var position = 0;
+        int found;
+        while ((found = lines[position..].IndexOf(BoundLabelPrefix)) >= 0)
         {
             position += found + BoundLabelPrefix.Length;
             var end = position + lines[position..].IndexOf((byte)'"');
-            if (lines[position - BoundLabelPrefix.Length - 1] is (byte)',' or (byte)'{'
-                && !lines[position..end].ContainsAnyExceptInRange((byte)'0', (byte)'9'))
+            var isWholeLabelName = lines[position - BoundLabelPrefix.Length - 1] is (byte)',' or (byte)'{';
+            if (isWholeLabelName && !lines[position..end].ContainsAnyExceptInRange((byte)'0', (byte)'9'))
             {
                 output.Write(lines[written..end]);
                 output.Write(".0"u8);

@@ -20,17 +20,19 @@ internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics =
 
     public static ExpositionFormat Select(IEnumerable<MediaTypeHeaderValue> accept)
     {
-        var best = (Format: Text, Weight: 0.0);
+        var best = Text;
+        var bestWeight = 0.0;
         foreach (var range in accept)
         {
             var weight = range.Quality ?? 1;
-            if (weight > best.Weight && Match(range) is { } format)
+            if (weight > bestWeight && Match(range) is { } format)
             {
-                best = (format, weight);
+                best = format;
+                bestWeight = weight;
             }
         }
 
-        return best.Format;
+        return best;
     }
 
     private static ExpositionFormat? Match(MediaTypeHeaderValue range)
@@ -51,8 +53,12 @@ internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics =
     }
 
     // The escaping scheme is echoed in a response header, so only the values in the specification are allowed.
-    private static string FormatVersion1Parameters(MediaTypeHeaderValue range) => "version=1.0.0; charset=utf-8; escaping="
-        + (GetParameter(range, "escaping") is { } requested and ("allow-utf-8" or "dots" or "values") ? requested : "underscores");
+    private static string FormatVersion1Parameters(MediaTypeHeaderValue range)
+    {
+        var requested = GetParameter(range, "escaping");
+        var escaping = requested is "allow-utf-8" or "dots" or "values" ? requested : "underscores";
+        return "version=1.0.0; charset=utf-8; escaping=" + escaping;
+    }
 
     private static string? GetParameter(MediaTypeHeaderValue range, string name) =>
         range.Parameters.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.GetUnescapedValue().Value;

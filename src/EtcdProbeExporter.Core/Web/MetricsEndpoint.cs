@@ -112,8 +112,9 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
         {
             context.Response.Headers.ContentEncoding = "gzip";
             var remaining = compressed.GetBuffer().AsMemory(0, (int)compressed.Length);
-            while (Math.Min(remaining.Length, BlockSize) is > 0 and var length)
+            while (!remaining.IsEmpty)
             {
+                var length = Math.Min(remaining.Length, BlockSize);
                 await context.Response.Body.WriteAsync(remaining[..length], context.RequestAborted);
                 remaining = remaining[length..];
             }
