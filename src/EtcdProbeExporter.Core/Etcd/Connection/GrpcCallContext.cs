@@ -8,6 +8,27 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// Holds the HTTP-level state of one gRPC call, which the gRPC client does not expose: when the request was sent, which connection carried
 /// it, and the response headers.
 /// </summary>
+/// <remarks>
+/// This class relies on the following undocumented behavior of SocketsHttpHandler and Grpc.Net.Client. The named unit tests fail if an
+/// update changes it.
+/// <list type="bullet">
+/// <item>The gRPC client sends the request on the thread that starts the call, with a <c>te</c> header and without its own
+/// <c>grpc-timeout</c>: <c>Request_conforms_to_the_grpc_wire_protocol</c>, and for streams
+/// <c>Stream_returns_messages_in_order_and_then_the_final_status</c>.</item>
+/// <item>The handler calls the header encoding selector once for <c>te</c> before it sends anything, and an exception from the selector
+/// fails the request: <c>Write_pinned_to_another_connection_is_not_sent</c>.</item>
+/// <item>That exception does not close the connection: <c>Preventing_a_resend_leaves_the_connection_usable</c>.</item>
+/// <item>A resend calls the selector again with the same request options:
+/// <c>Stream_reset_without_a_status_is_reported_and_not_retried</c> and <c>Request_dropped_by_goaway_is_not_resent</c>.</item>
+/// <item>The handler calls the selector after it has dialed, and sends the request on the latest connection:
+/// <c>Pinned_call_is_checked_against_the_connection_that_is_dialed_for_it</c>.</item>
+/// <item>The status stays readable in a disposed response: <c>Error_status_in_response_headers_is_returned</c> and
+/// <c>Error_status_in_trailers_is_returned</c>.</item>
+/// <item>Disposing a call cancels its HTTP request, which resets the stream: <c>Timed_out_call_is_canceled_on_the_server</c>.</item>
+/// <item>A canceled request ends as a canceled task, and both <see cref="HttpClient"/> and the gRPC client still accept a response for it:
+/// <c>Abandoned_request_ends_with_a_response_instead_of_an_exception</c>.</item>
+/// </list>
+/// </remarks>
 internal sealed class GrpcCallContext(HttpMessageInvoker httpInvoker, DialThrottle throttle, TimeProvider time)
 {
     /// <summary>
