@@ -23,6 +23,10 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
     public bool Advertises(string authority) => ClientUrls.Any(url => EndpointAddress.IsSocketUrl(url, authority)
         || (Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Authority.Equals(authority, StringComparison.OrdinalIgnoreCase)));
 
+    /// <summary>Returns whether exactly one of the members advertises the address, which makes it that member's own.</summary>
+    public static bool IsOwnAddress(string authority, IReadOnlyList<ClusterMember>? members) =>
+        members?.Count(member => member.Advertises(authority)) == 1;
+
     public static ClusterMember From(Member member) => new(
         member.ID, UntrustedText.Sanitize(member.Name, UntrustedText.MaxNameLength), LimitUrls(member.ClientURLs), member.IsLearner)
     {

@@ -28,7 +28,7 @@ internal sealed partial class EndpointContext : IDisposable
         _observer = observer;
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
 
-        var kindDetector = new EndpointKindDetector(LogKindChange);
+        var kindDetector = new EndpointKindDetector(address.Authority, LogKindChange);
         Member = new MemberTracker(address.Label, cluster.Identity, kindDetector);
         Unsupported = new UnsupportedOperations(address.Label, cluster, kindDetector);
         Connection = new RotatingConnection(address, cluster, OnConnectAttempt);

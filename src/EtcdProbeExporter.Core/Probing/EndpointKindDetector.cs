@@ -8,11 +8,12 @@ namespace EtcdProbeExporter.Probing;
 /// member served the request and returns a member list without IDs (server/proxy/grpcproxy/cluster.go). kine provides IDs in neither. This
 /// class is thread-safe.
 /// </summary>
-internal sealed class EndpointKindDetector(Action<EndpointKind?, EndpointKind> onKindChanged)
+/// <param name="authority">The host and port of the endpoint.</param>
+internal sealed class EndpointKindDetector(string authority, Action<EndpointKind?, EndpointKind> onKindChanged)
 {
     /// <summary>
-    /// The number of recent connections that are considered. An address that moved to another member only once is classified as a member
-    /// again after this many connections.
+    /// The number of recent connections that are considered. A member's own address that briefly reached another member, as with a stale
+    /// DNS record, is classified as a member again after this many connections.
     /// </summary>
     public const int MaxTrackedConnections = 4;
 
@@ -20,6 +21,7 @@ internal sealed class EndpointKindDetector(Action<EndpointKind?, EndpointKind> o
     private readonly List<Observation> _observations = []; // Ordered by each connection's first response.
     private bool _hasIds = true;
     private IReadOnlyList<ClusterMember>? _members; // Null until the first MemberList request completes.
+    private IReadOnlyList<ClusterMember> _peers = []; // The latest earlier list with a member that the endpoint has reached.
     private EndpointKind? _kind;
 
     /// <summary>The detected kind, or null until there is enough information.</summary>
@@ -99,7 +101,11 @@ internal sealed class EndpointKindDetector(Action<EndpointKind?, EndpointKind> o
             }
         }
 
-        Update(() => _members = members ?? _members ?? []);
+        Update(() =>
+        {
+            _peers = _members is not null && CountReached(_members) > 0 ? _members : _peers;
+            _members = members ?? _members ?? [];
+        });
     }
 
     private void Update(Action update)
@@ -139,18 +145,22 @@ internal sealed class EndpointKindDetector(Action<EndpointKind?, EndpointKind> o
             return EndpointKind.Proxy;
         }
 
-        return ReachesMultipleMembers() ? EndpointKind.Gateway : EndpointKind.Member;
+        // A load balancer remains one, even if it keeps to one member or the members that it reached are removed.
+        var wasGateway = _kind == EndpointKind.Gateway || CountReached(_peers) > 1;
+        if (wasGateway && !ClusterMember.IsOwnAddress(authority, _members))
+        {
+            return EndpointKind.Gateway;
+        }
+
+        // Replacing a member also changes the ID. In that case, however, the old ID never returns and no list contains both.
+        return HasIdReappeared() || CountReached(_members) > 1 ? EndpointKind.Gateway : EndpointKind.Member;
     }
 
-    // Replacing a member also changes the ID. In that case, however, the old ID never returns and is no longer in the member list.
-    private bool ReachesMultipleMembers()
-    {
-        var ids = _observations.Select(s => s.MemberId).Distinct().ToList();
-        var hasIdReappeared = _observations.Where(
-            (s, i) => i > 1 && s.MemberId != _observations[i - 1].MemberId && _observations.Take(i - 1).Any(e => e.MemberId == s.MemberId))
-                .Any();
-        return ids.Count > 1 && (hasIdReappeared || ids.Count(id => _members!.Any(m => m.Id == id)) > 1);
-    }
+    private int CountReached(IReadOnlyList<ClusterMember> members) => members.Count(m => _observations.Exists(s => s.MemberId == m.Id));
+
+    private bool HasIdReappeared() => _observations.Where(
+        (s, i) => i > 1 && s.MemberId != _observations[i - 1].MemberId && _observations.Take(i - 1).Any(e => e.MemberId == s.MemberId))
+        .Any();
 
     private readonly record struct Observation(int Connection, ulong MemberId, bool HasMemberChanged);
 }

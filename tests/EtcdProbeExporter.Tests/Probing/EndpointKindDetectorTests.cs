@@ -6,13 +6,14 @@ namespace EtcdProbeExporter.Tests.Probing;
 public sealed class EndpointKindDetectorTests
 {
     private const ulong A = 0xa, B = 0xb, C = 0xc;
+    private const string Authority = "etcd:2379";
 
     private readonly List<EndpointKind> _reportedKinds = [];
     private readonly EndpointKindDetector _detector;
 
     public EndpointKindDetectorTests()
     {
-        _detector = new EndpointKindDetector((_, kind) => _reportedKinds.Add(kind));
+        _detector = new EndpointKindDetector(Authority, (_, kind) => _reportedKinds.Add(kind));
     }
 
     [Fact]
@@ -21,7 +22,7 @@ public sealed class EndpointKindDetectorTests
         _detector.RecordMemberList(CreateMemberList(A, B));
         _detector.Kind.Should().BeNull();
 
-        var other = new EndpointKindDetector((_, _) => { });
+        var other = new EndpointKindDetector(Authority, (_, _) => { });
         other.RecordResponse(1, A);
         other.Kind.Should().BeNull("only the member list distinguishes a proxy from a member");
 
@@ -80,9 +81,35 @@ public sealed class EndpointKindDetectorTests
     }
 
     [Fact]
-    public void Address_that_moved_once_is_classified_as_a_member_again()
+    public void Gateway_remains_one_after_the_members_that_it_reached_are_removed()
     {
-        _detector.RecordMemberList(CreateMemberList(A, B));
+        _detector.RecordMemberList(CreateMemberList(A, B, C));
+        _detector.RecordResponse(1, A);
+        _detector.RecordResponse(2, B);
+        _detector.RecordMemberList(CreateMemberList(C));
+        for (var connection = 3; connection < 3 + EndpointKindDetector.MaxTrackedConnections; connection++)
+        {
+            _detector.RecordResponse(connection, C);
+        }
+
+        _reportedKinds.Should().Equal(EndpointKind.Member, EndpointKind.Gateway);
+    }
+
+    [Fact]
+    public void Address_that_moves_from_a_removed_member_to_its_peer_is_a_gateway()
+    {
+        _detector.RecordMemberList(CreateMemberList(A, B, C));
+        _detector.RecordResponse(1, A);
+        _detector.RecordMemberList(CreateMemberList(B, C));
+        _detector.RecordResponse(2, B);
+
+        _reportedKinds.Should().Equal(EndpointKind.Member, EndpointKind.Gateway);
+    }
+
+    [Fact]
+    public void Own_address_that_briefly_reached_another_member_is_classified_as_a_member_again()
+    {
+        _detector.RecordMemberList([.. CreateMemberList(A), new ClusterMember(B, "b", [$"http://{Authority}"], false)]);
         _detector.RecordResponse(1, A);
         for (var connection = 2; connection < 2 + EndpointKindDetector.MaxTrackedConnections; connection++)
         {

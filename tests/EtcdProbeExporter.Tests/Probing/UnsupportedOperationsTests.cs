@@ -14,7 +14,7 @@ public sealed class UnsupportedOperationsTests
         ProbeResult.From(GrpcFailure.FromStatus(StatusCode.Unknown, "put is not supported"));
     private static readonly ConnectAttempt SuccessfulConnect = new(null, null, null, null, null);
 
-    private readonly EndpointKindDetector _detector = new(static (_, _) => { });
+    private readonly EndpointKindDetector _detector = new("a:2379", static (_, _) => { });
 
     /// <summary>The last three messages come from kine releases.</summary>
     [Theory]

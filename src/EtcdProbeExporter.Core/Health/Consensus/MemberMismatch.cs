@@ -80,9 +80,11 @@ internal sealed record MemberMismatch
     private static bool HaveSameMemberList(IEnumerable<EndpointHealth> endpoints) =>
         endpoints.Select(e => e.Probes.Members).OfType<IReadOnlyList<ClusterMember>>().Distinct(MemberListComparer.Instance).Count() <= 1;
 
-    // A removed member shuts down within seconds, so use the ID of the member that last responded at the endpoint.
+    // A removed member shuts down within seconds, so use the ID of the member that last responded at the endpoint. A load balancer
+    // moves on to another member.
     private static bool IsMissingFromList(EndpointHealth endpoint, ulong? mainClusterId, IReadOnlyList<ClusterMember> list) =>
-        (endpoint.Metadata is not { } metadata || metadata.ClusterId == mainClusterId)
+        endpoint.Probes.Kind != EndpointKind.Gateway
+        && (endpoint.Metadata is not { } metadata || metadata.ClusterId == mainClusterId)
         && (endpoint.Metadata?.MemberId ?? endpoint.LastMemberId) is { } id
         && list.All(m => m.Id != id);
 

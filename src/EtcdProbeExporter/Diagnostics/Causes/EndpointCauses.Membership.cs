@@ -22,7 +22,7 @@ internal static partial class EndpointCauses
             ShortText = "removed",
             State = EndpointState.Unreachable,
             IsExporterSide = true,
-            Condition = static (endpoint, cluster) => endpoint is { Probes.LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
+            Condition = static (endpoint, cluster) => endpoint is { LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
                 && cluster.View is { MemberList: { Count: > 0 } list }
                 && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
         };
