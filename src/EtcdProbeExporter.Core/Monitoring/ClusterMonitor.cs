@@ -72,7 +72,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         // A broken predecessor must not fail the reload, which applies to all clusters.
         IReadOnlyList<EndpointAddress> retained = [];
         Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery")
-            .Run(() => retained = _discovery?.SelectRetained(previous.Prober.GetSnapshot().Endpoints) ?? []);
+            .Run(() => retained = _discovery?.Retain(previous.Prober.GetSnapshot().Endpoints) ?? []);
         foreach (var address in retained)
         {
             Prober.AddDiscovered(address);
@@ -241,12 +241,12 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     public IReadOnlyList<EndpointAddress> GetDueCandidates(ClusterState state) =>
         _discovery?.GetDueCandidates(state.View, state.Probes.Endpoints) ?? [];
 
-    /// <summary>Requests the status at an address that is not an endpoint yet. The request counts toward no metric or state.</summary>
+    /// <summary>Tests an address that is not an endpoint yet. The request counts toward no metric or state.</summary>
     public async Task CheckCandidateAsync(EndpointAddress address, CancellationToken cancellationToken)
     {
         using var candidate = new RotatingConnection(address, Cluster, onConnectAttempt: _ => { });
         using var connection = candidate.Acquire();
-        var status = await connection.Client.StatusAsync(Cluster.Probe.Timeout, cancellationToken);
-        _discovery?.OnCandidateChecked(address, hasResponded: !ProbeResult.From(status, r => r.Header).Failure.IsUnresponsive());
+        var failure = await connection.Client.PingAsync(Cluster.Probe.Timeout, cancellationToken);
+        _discovery?.OnCandidateChecked(address, failure);
     }
 }

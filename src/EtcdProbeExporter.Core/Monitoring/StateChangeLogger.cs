@@ -70,6 +70,10 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
             {
                 Log.DuplicateEndpointRemoved(_discoveryLogger, address.Label, cluster);
             }
+            else if (changes.Unreachable.Contains(address))
+            {
+                Log.UnreachableEndpointRemoved(_discoveryLogger, address.Label, cluster);
+            }
             else
             {
                 Log.EndpointRemoved(_discoveryLogger, address.Label, cluster);
@@ -156,6 +160,9 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
 
         [LoggerMessage(120, LogLevel.Information, "endpoint removed; a configured endpoint points to the same member")]
         public static partial void DuplicateEndpointRemoved(ILogger logger, string endpoint, string cluster);
+
+        [LoggerMessage(140, LogLevel.Information, "endpoint removed; its address does not work from here")]
+        public static partial void UnreachableEndpointRemoved(ILogger logger, string endpoint, string cluster);
 
         [LoggerMessage(121, LogLevel.Warning, "discovery limit reached; some members are not probed")]
         public static partial void DiscoveryLimitReached(ILogger logger, string cluster, int most, int left);

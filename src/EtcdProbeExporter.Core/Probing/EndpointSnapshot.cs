@@ -43,6 +43,9 @@ internal sealed record EndpointSnapshot
     /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
     public required ulong? LastMemberId { get; init; }
 
+    /// <summary>Whether the address has ever responded to this exporter, which proves that it works from here.</summary>
+    public bool HasResponded => Kind is not null || MemberListReceivedAt is not null;
+
     public MemberStatus? Status => Sample?.Status;
 
     /// <summary>

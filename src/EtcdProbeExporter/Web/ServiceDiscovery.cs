@@ -37,9 +37,10 @@ internal static class ServiceDiscovery
         var excluded = state.View.Mismatch.RepeatedMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
         var endpoints = state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label)).ToList();
 
-        // Once discovery has found every member behind a load balancer, its metrics only repeat those of one member.
+        // Once every member has its own endpoint, and those work from here, a load balancer only repeats one member's metrics.
         var direct = endpoints.FindAll(endpoint => endpoint.Kind != EndpointKind.Gateway);
-        return state.UsesDiscovery && direct.Count >= state.View.MemberList?.Count ? direct : endpoints;
+        var memberCount = state.View.MemberList?.Count(member => !member.NeverStarted);
+        return direct.Count >= memberCount && direct.Exists(endpoint => endpoint.HasResponded) ? direct : endpoints;
     }
 
     /// <param name="member">The member's name, or an empty string if it is not known yet.</param>

@@ -72,7 +72,14 @@ public sealed class UnixSocketUrlTests
             Members = [.. TestMembers.MemberList(1), new ClusterMember(2, "m2", advertised.Split(' '), false)],
         };
 
-        var changes = new MemberDiscovery(cluster).Update(TestClusters.CreateState([endpoint]).View, [endpoint]);
+        var view = TestClusters.CreateState([endpoint]).View;
+        var discovery = new MemberDiscovery(cluster);
+        foreach (var address in discovery.GetDueCandidates(view, [endpoint]))
+        {
+            discovery.OnCandidateChecked(address, failure: null);
+        }
+
+        var changes = discovery.Update(view, [endpoint]);
 
         string.Join(' ', changes.Added).Should().Be(expected);
     }

@@ -26,6 +26,15 @@ public sealed class DiscoveryLogTests : IDisposable
     }
 
     [Fact]
+    public void Endpoint_whose_address_does_not_work_is_logged_with_that_reason()
+    {
+        _log.Write(new DiscoveryChanges([], [CreateAddress("m1")], 0) { Unreachable = [CreateAddress("m1")] });
+
+        _logger.Lines.Should().Equal(
+            "level=info msg=\"endpoint removed; its address does not work from here\" logger=Discovery endpoint=m1:2379 cluster=prod");
+    }
+
+    [Fact]
     public void Discovery_limit_is_logged_once_each_time_it_is_exceeded()
     {
         WriteAndCapture([], [], overLimit: 5).Should().Equal(

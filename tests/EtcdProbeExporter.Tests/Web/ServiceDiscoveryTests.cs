@@ -1,5 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Web;
@@ -61,6 +62,20 @@ public sealed class ServiceDiscoveryTests
         var body = Encoding.UTF8.GetString(ServiceDiscovery.Serialize(CreateExporter(Cluster, 1, 2, 3, 3), Exporter, direct: false));
         body.Split("\"targets\"").Should().HaveCount(4);
         body.Should().NotContain("m4:2379");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Load_balancer_is_a_target_only_if_no_own_address_works(bool ownAddressesWork)
+    {
+        var members = TestClusters.Healthy().Probes.Endpoints.Select(e => e with { Kind = ownAddressesWork ? EndpointKind.Member : null });
+        var balancer = TestClusters.CreateEndpoint(4, TestMembers.Status(1, 1)) with { Kind = EndpointKind.Gateway };
+        var exporter = new FakeExporter { Cluster = Cluster, State = TestClusters.CreateState([balancer, .. members]) };
+
+        var body = Encoding.UTF8.GetString(ServiceDiscovery.Serialize(exporter, Exporter, direct: false));
+
+        body.Contains("m4:2379", StringComparison.Ordinal).Should().Be(!ownAddressesWork);
     }
 
     [Theory]

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -9,11 +10,15 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// Determines from the member list which endpoints to add and which discovered endpoints to remove. Configured endpoints are never removed.
 /// This class performs no I/O.
 /// </summary>
+/// <remarks>
+/// An advertised address may work only inside the members' network, and probing it would report a running member as down. It therefore
+/// becomes an endpoint only after it has responded to a check, or if <see cref="AreUnresponsiveMembersDown"/>.
+/// </remarks>
 internal sealed class MemberDiscovery(ClusterConfiguration cluster)
 {
     /// <summary>
-    /// An endpoint is removed after it is missing from the list in this many consecutive evaluations, because a lagging member may briefly
-    /// report an old list.
+    /// An endpoint is removed after it is unwanted in this many consecutive evaluations, because a lagging member may briefly report an
+    /// old list.
     /// </summary>
     public const int RemovalThreshold = 5;
 
@@ -23,7 +28,7 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// </summary>
     public const int MaxDiscoveredEndpoints = 32;
 
-    /// <summary>The evaluations between two checks of the <see cref="FindCandidates">candidates</see>.</summary>
+    /// <summary>The evaluations between two checks of the addresses that have not responded yet.</summary>
     public const int CandidateCheckPeriod = 10;
 
     private readonly Dictionary<EndpointAddress, int> _missingCounts = [];
@@ -38,10 +43,14 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// <summary>Unix sockets are followed only if a configured endpoint is one, because a path could name any local service.</summary>
     private readonly bool _allowsSockets = cluster.Endpoints.Any(e => e.Socket is not null);
 
-    /// <summary>Whether each candidate responded to its latest check. The checks complete on other threads.</summary>
-    private readonly ConcurrentDictionary<EndpointAddress, bool> _hasResponded = [];
+    /// <summary>The error of each address's latest check, or null once it has responded. The checks complete on other threads.</summary>
+    private readonly ConcurrentDictionary<EndpointAddress, string?> _checkErrors = [];
 
     private int _evaluationsUntilCheck;
+    private bool _hasSeenQuorum;
+
+    /// <summary>The own addresses of the members that the latest update left without an endpoint.</summary>
+    private List<EndpointAddress> _unconfirmed = [];
 
     /// <summary>The number of members in the latest list that are not probed because of <see cref="MaxDiscoveredEndpoints"/>.</summary>
     public int SkippedCount { get; private set; }
@@ -54,15 +63,10 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         return changes;
     }
 
-    /// <summary>Returns the candidates to check in this evaluation. Pass each result to <see cref="OnCandidateChecked"/>.</summary>
+    /// <summary>Returns the addresses to check in this evaluation. Pass each result to <see cref="OnCandidateChecked"/>.</summary>
     public IReadOnlyList<EndpointAddress> GetDueCandidates(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
     {
         var candidates = view.MemberList is { } list ? FindCandidates(list, probed) : [];
-        foreach (var address in _hasResponded.Keys.Except(candidates))
-        {
-            _hasResponded.TryRemove(address, out _);
-        }
-
         if (--_evaluationsUntilCheck > 0 || candidates.Count == 0)
         {
             _evaluationsUntilCheck = Math.Max(0, _evaluationsUntilCheck);
@@ -73,25 +77,32 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         return [.. candidates.Take(MaxDiscoveredEndpoints)];
     }
 
-    public void OnCandidateChecked(EndpointAddress address, bool hasResponded) => _hasResponded[address] = hasResponded;
+    /// <param name="failure">Why the address did not respond, or null if it did.</param>
+    public void OnCandidateChecked(EndpointAddress address, GrpcFailure? failure)
+    {
+        // An expired certificate is the member's fault wherever the exporter runs.
+        var hasResponded = failure is null or { Problem: ConnectionProblem.CertificateExpired };
+        _checkErrors[address] = hasResponded ? null : failure!.Detail;
+    }
 
     /// <summary>
     /// Returns the endpoints that were discovered under the previous configuration and remain valid under this one. If none of the
-    /// configured addresses was probed before, they may belong to another cluster, so no endpoint is kept.
+    /// configured addresses was probed before, they may belong to another cluster, so no endpoint is kept. Those that are kept
+    /// remain known to work.
     /// </summary>
-    public IReadOnlyList<EndpointAddress> SelectRetained(IReadOnlyList<EndpointSnapshot> previous)
+    public IReadOnlyList<EndpointAddress> Retain(IReadOnlyList<EndpointSnapshot> previous)
     {
         if (!cluster.SharesAddressWith(previous.Select(p => p.Address)))
         {
             return [];
         }
 
-        return
-        [
-            .. previous.Where(p => p.Source == EndpointSource.Discovered).Select(p => p.Address)
-                .Where(address => !cluster.Endpoints.Any(e => e.Authority == address.Authority || e.Label == address.Label))
-                .Where(address => IsAllowed(address) && (_allowsLoopback || !address.IsLoopback)),
-        ];
+        var retained = previous.Where(p => p.Source == EndpointSource.Discovered).Select(p => p.Address)
+            .Where(address => !cluster.Endpoints.Any(e => e.Authority == address.Authority || e.Label == address.Label))
+            .Where(address => IsAllowed(address) && (_allowsLoopback || !address.IsLoopback))
+            .ToList();
+        retained.ForEach(address => _checkErrors[address] = null);
+        return retained;
     }
 
     /// <summary>Returns why discovery cannot probe some members and what to configure instead, or null if nothing prevents it.</summary>
@@ -115,46 +126,64 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
             }
         }
 
-        if (_hasResponded.Where(check => !check.Value).Select(check => check.Key.ToString()).Min(StringComparer.Ordinal) is { } url)
-        {
-            return $"a member behind the load balancer does not respond at {url}. "
-                + $"The member is down, its certificate does not cover this URL, or the URL works only inside its network. {Advice}";
-        }
-
-        // Without a successful linearizable read, the members may well be down.
-        return probed.Any(ServesReads) && FindNeverResponded(probed) is [var silent, ..]
-            ? $"no advertised client URL has ever responded, such as {silent}. "
-                + $"The members are down, or these URLs work only inside their network. {Advice}, and turn discovery off"
+        // A pending check or read may still show that the addresses work.
+        var isDecided = _unconfirmed.TrueForAll(_checkErrors.ContainsKey) && probed.Any(p => GetLastRead(p) is not null);
+        return isDecided && _unconfirmed.Find(address => !HasResponded(address, probed)) is { } example
+            ? $"advertised client URLs such as {example} do not work from here ({_checkErrors[example]}). {Advice}"
             : null;
     }
 
     /// <summary>
-    /// Returns the own addresses of the unprobed members that advertise a probed load balancer. Such an address may work only inside the
-    /// members' network. It becomes an endpoint only after it has responded, or a running member would be reported as down.
+    /// Returns the advertised addresses that have neither responded nor become endpoints. They include those of the members behind
+    /// configured endpoints. Such a member is running, so its address shows whether advertised addresses work from here.
     /// </summary>
     private List<EndpointAddress> FindCandidates(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
     {
         var shared = FindSharedAuthorities(list);
-        var balancers = probed.Where(p => SharedAddresses.IsLoadBalancer(p.Address, list)).ToList();
-        return
-        [
-            .. FindUnprobed(list, probed, shared)
-                .Where(m => FindLoadBalancer(m, list, shared) is not null || balancers.Exists(balancer => Advertises(m, balancer)))
-                .Select(m => FindOwnAddress(m, shared)).OfType<EndpointAddress>(),
-        ];
+        var unconfigured = FindUnprobed(list, [.. probed.Where(p => p.Source == EndpointSource.Configured)], shared);
+        if (unconfigured.Count == 0)
+        {
+            return [];
+        }
+
+        var addresses = list.SelectMany(m => new[] { FindLoadBalancer(m, list, shared), FindOwnAddress(m, shared) });
+        return [.. addresses.OfType<EndpointAddress>().Distinct().Where(a => !IsProbed(a, probed) && !HasResponded(a, probed))];
     }
 
-    /// <summary>Returns the discovered addresses if none of them has ever responded, and otherwise none.</summary>
-    private static List<EndpointAddress> FindNeverResponded(IReadOnlyList<EndpointSnapshot> probed)
+    /// <summary>
+    /// Returns whether the members whose own addresses have never responded are down. Otherwise, those addresses may not work from here.
+    /// </summary>
+    private bool AreUnresponsiveMembersDown(
+        IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed, HashSet<string> shared)
     {
-        var discovered = probed.Where(p => p.Source == EndpointSource.Discovered).ToList();
-        return discovered.TrueForAll(HasNeverResponded) ? discovered.ConvertAll(p => p.Address) : [];
+        // Members advertise alike, so one own address that works speaks for the others.
+        var responsive = list.Where(m => FindOwnAddress(m, shared) is { } address && HasResponded(address, probed)).ToList();
+        if (responsive.Count == 0)
+        {
+            return false;
+        }
+
+        var reached = GetReachedIds(list, probed);
+        var voters = list.Where(m => !m.IsLearner).ToList();
+        var mayBeRunning = voters.Count(m => responsive.Contains(m) || reached.Contains(m.Id) || FindOwnAddress(m, shared) is null);
+        if (mayBeRunning > voters.Count / 2)
+        {
+            return true;
+        }
+
+        // A quorum needs some of the unresponsive members. If there has been one, they were running and their addresses do not work.
+        return !_hasSeenQuorum && probed.Any(p => p.Status is { HasLeader: false } || (p.HasResponded && GetLastRead(p) is not null));
     }
 
-    private static bool ServesReads(EndpointSnapshot endpoint) => endpoint.FindOperation(ProbeOperation.Get)?.Last is { Succeeded: true };
+    private bool HasResponded(EndpointAddress address, IReadOnlyList<EndpointSnapshot> probed) =>
+        (_checkErrors.TryGetValue(address, out var error) && error is null)
+        || probed.Any(p => p.HasResponded && p.Address.Authority == address.Authority);
 
-    private static bool HasNeverResponded(EndpointSnapshot endpoint) =>
-        endpoint.Kind is null && endpoint.FindOperation(ProbeOperation.Status)?.Last?.Failure.IsUnresponsive() == true;
+    private static bool IsProbed(EndpointAddress address, IReadOnlyList<EndpointSnapshot> probed) =>
+        probed.Any(p => p.Address.Authority == address.Authority);
+
+    /// <summary>Returns the endpoint's latest linearizable read, which needs a quorum and is probed in every write mode.</summary>
+    private static ProbeResult? GetLastRead(EndpointSnapshot endpoint) => endpoint.FindOperation(ProbeOperation.Get)?.Last;
 
     private string DescribeUnusableUrls(ClusterMember member)
     {
@@ -166,19 +195,36 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
 
     private DiscoveryChanges GetChanges(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
     {
+        var advertised = list.SelectMany(GetUsableAddresses).ToHashSet();
+        foreach (var address in _checkErrors.Keys.Except(advertised))
+        {
+            _checkErrors.TryRemove(address, out _);
+        }
+
+        _hasSeenQuorum |= probed.Any(p => GetLastRead(p) is { Succeeded: true });
         var shared = FindSharedAuthorities(list);
-        var unprobed = FindUnprobed(list, probed, shared);
-        var unconfirmed = FindCandidates(list, probed).Where(address => !_hasResponded.GetValueOrDefault(address));
-        var found = unprobed.Count <= probed.Count(p => IsUnidentified(p, list)) ? []
-            : unprobed.SelectMany(m => new[] { FindLoadBalancer(m, list, shared), FindOwnAddress(m, shared) }).OfType<EndpointAddress>()
-                .Except(unconfirmed).Where(address => !probed.Any(p => p.Address.Authority == address.Authority)).ToList();
-        var capacity = Math.Max(0, MaxDiscoveredEndpoints - probed.Count(p => p.Source == EndpointSource.Discovered));
-        var duplicates = probed.Where(p => p.Source == EndpointSource.Discovered && IsDuplicate(p, probed, list))
-            .Select(p => p.Address).ToList();
-        return new DiscoveryChanges(
-            [.. found.Take(capacity)], [.. FindRemoved(list, probed).Union(duplicates)], Math.Max(0, found.Count - capacity))
+        var areDown = AreUnresponsiveMembersDown(list, probed, shared);
+        var own = FindUnprobed(list, probed, shared).Select(m => FindOwnAddress(m, shared)).OfType<EndpointAddress>().ToList();
+        var unresponsive = own.FindAll(address => !HasResponded(address, probed));
+        var mayBeConfigured = unresponsive.Count <= probed.Count(p => IsUnidentified(p, list));
+        _unconfirmed = areDown || mayBeConfigured ? [] : unresponsive;
+
+        var balancers = list.Select(m => FindLoadBalancer(m, list, shared)).OfType<EndpointAddress>().Where(a => HasResponded(a, probed));
+        var members = areDown && !mayBeConfigured ? own : own.Except(unresponsive);
+        var found = balancers.Union(members).Where(address => !IsProbed(address, probed)).ToList();
+
+        var discovered = probed.Where(p => p.Source == EndpointSource.Discovered).ToList();
+        var capacity = Math.Max(0, MaxDiscoveredEndpoints - discovered.Count);
+        var duplicates = discovered.Where(p => IsDuplicate(p, probed, list)).Select(p => p.Address).ToList();
+
+        // An endpoint that was added during an outage turns out not to work if a quorum returns and it still has not responded.
+        var neverResponded = discovered.Select(p => p.Address).Where(address => !HasResponded(address, probed));
+        var unreachable = _hasSeenQuorum && !areDown ? neverResponded.ToList() : [];
+        var removed = FindRemoved(discovered, wanted: [.. advertised.Except(unreachable)]);
+        return new DiscoveryChanges([.. found.Take(capacity)], [.. removed.Union(duplicates)], Math.Max(0, found.Count - capacity))
         {
             Duplicates = duplicates,
+            Unreachable = unreachable,
         };
     }
 
@@ -199,13 +245,12 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     private static bool IsLoadBalancer(EndpointSnapshot endpoint, IReadOnlyList<ClusterMember> list) =>
         endpoint.Kind == EndpointKind.Gateway || SharedAddresses.IsLoadBalancer(endpoint.Address, list);
 
-    private List<EndpointAddress> FindRemoved(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
+    private List<EndpointAddress> FindRemoved(List<EndpointSnapshot> discovered, HashSet<EndpointAddress> wanted)
     {
         var removed = new List<EndpointAddress>();
-        foreach (var endpoint in probed.Where(p => p.Source == EndpointSource.Discovered))
+        foreach (var endpoint in discovered)
         {
-            var missing = list.Any(m => GetUsableAddresses(m).Contains(endpoint.Address))
-                ? 0 : _missingCounts.GetValueOrDefault(endpoint.Address) + 1;
+            var missing = wanted.Contains(endpoint.Address) ? 0 : _missingCounts.GetValueOrDefault(endpoint.Address) + 1;
             _missingCounts[endpoint.Address] = missing;
             if (missing >= RemovalThreshold)
             {
@@ -224,10 +269,13 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     private List<ClusterMember> FindUnprobed(
         IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed, HashSet<string> shared)
     {
-        var reached = probed.Where(p => !IsLoadBalancer(p, list)).Select(p => p.LastMemberId).ToHashSet();
+        var reached = GetReachedIds(list, probed);
         var own = probed.Where(p => !shared.Contains(p.Address.Authority)).ToList();
         return [.. list.Where(m => !reached.Contains(m.Id) && !own.Exists(p => Advertises(m, p)))];
     }
+
+    private static HashSet<ulong?> GetReachedIds(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed) =>
+        [.. probed.Where(p => !IsLoadBalancer(p, list)).Select(p => p.LastMemberId)];
 
     private HashSet<string> FindSharedAuthorities(IReadOnlyList<ClusterMember> list) =>
     [
@@ -271,4 +319,7 @@ internal sealed record DiscoveryChanges(IReadOnlyList<EndpointAddress> Added, IR
 {
     /// <summary>The endpoints in <see cref="Removed"/> that are removed because a configured endpoint points to the same member.</summary>
     public IReadOnlyList<EndpointAddress> Duplicates { get; init; } = [];
+
+    /// <summary>The endpoints that are removed, now or soon, because their addresses turned out not to work from here.</summary>
+    public IReadOnlyList<EndpointAddress> Unreachable { get; init; } = [];
 }

@@ -15,8 +15,8 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
 {
     private const int MaxRechecks = 4;
 
-    /// <summary>How long the probes wait for the first samples. A hung member must not delay them by a whole fetch timeout.</summary>
-    private static readonly TimeSpan MaxFirstSampleWait = TimeSpan.FromMilliseconds(500);
+    /// <summary>How long the probes wait for samples or address checks. A hung member must not delay them by a whole timeout.</summary>
+    private static readonly TimeSpan MaxHungMemberWait = TimeSpan.FromMilliseconds(500);
 
     /// <summary>A shorter window gives no useful rates, and may end before the backend commits, which it does every 100 ms.</summary>
     private static readonly TimeSpan MinCheckWindow = TimeSpan.FromSeconds(1);
@@ -49,14 +49,14 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
         var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
             .RunAsync(monitor.GetProbe<BackupProbe>().CheckAsync, cancellationToken);
         await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _round.RunAsync(onEndpointCompleted, cancellationToken));
-        var state = monitor.Evaluate();
-        await Task.WhenAll(monitor.GetDueCandidates(state).Select(address => monitor.CheckCandidateAsync(address, cancellationToken)));
-        if (await monitor.DiscoverAsync(state) is { Count: > 0 } discovered)
-        {
-            await SampleAndProbeAsync(
-                [.. monitor.Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
-                () => Task.WhenAll(discovered.Select(e => _round.RunOnEndpointAsync(e, onEndpointCompleted, cancellationToken))));
-        }
+        var candidates = monitor.GetDueCandidates(monitor.Evaluate());
+        var checks = Task.WhenAll(candidates.Select(address => monitor.CheckCandidateAsync(address, cancellationToken)));
+
+        // The other addresses usually show that a hung member's address works, so its check and its probes can time out together.
+        await Task.WhenAny(checks, Task.Delay(MaxHungMemberWait, _time, cancellationToken));
+        await ProbeDiscoveredAsync();
+        await checks;
+        await ProbeDiscoveredAsync();
 
         await backupTask;
         await CollectEvidenceAsync(cancellationToken);
@@ -64,11 +64,21 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
         await ObserveWhileSlowAsync(startedAt, cancellationToken);
         return Latest;
 
+        async Task ProbeDiscoveredAsync()
+        {
+            if (await monitor.DiscoverAsync(monitor.Latest) is { Count: > 0 } discovered)
+            {
+                await SampleAndProbeAsync(
+                    [.. monitor.Evaluate().Probes.Endpoints.Where(e => discovered.Contains(e.Address))],
+                    () => Task.WhenAll(discovered.Select(e => _round.RunOnEndpointAsync(e, onEndpointCompleted, cancellationToken))));
+            }
+        }
+
         async Task SampleAndProbeAsync(IReadOnlyList<EndpointSnapshot> endpoints, Func<Task> probeAsync)
         {
             await _sampler.WaitForTurnsAsync(endpoints.Count, cancellationToken);
             var sampling = FetchAsync(endpoints, cancellationToken);
-            await Task.WhenAny(sampling, Task.Delay(MaxFirstSampleWait, _time, cancellationToken));
+            await Task.WhenAny(sampling, Task.Delay(MaxHungMemberWait, _time, cancellationToken));
             await EvaluateUntilCompleteAsync(probeAsync(), cancellationToken);
             await sampling;
         }

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
@@ -7,7 +8,7 @@ namespace EtcdProbeExporter.Tests.Health.Consensus;
 
 public sealed class MemberDiscoveryTests
 {
-    private readonly List<EndpointSnapshot> _probed = [Probed("http://m1:2379", EndpointSource.Configured)];
+    private readonly List<EndpointSnapshot> _probed = [Probed("http://m1:2379", EndpointSource.Configured, member: 1)];
 
     [Fact]
     public void Members_without_an_endpoint_are_added()
@@ -90,9 +91,10 @@ public sealed class MemberDiscoveryTests
     {
         _probed.Add(Probed("http://10.0.0.2:2379", EndpointSource.Configured));
 
-        Update(CreateDiscovery(), TestMembers.MemberList(2)).Added.Should().BeEmpty("the unidentified endpoint may point to m2");
-        Update(CreateDiscovery(), TestMembers.MemberList(3)).Added.Should()
-            .HaveCount(2, "the unidentified endpoint cannot be both members");
+        Update(CreateDiscovery(), TestMembers.MemberList(3), "m2").Added.Select(a => a.Label).Should()
+            .Equal(["m3:2379"], "the unidentified endpoint may point to m2");
+        Update(CreateDiscovery(), TestMembers.MemberList(5), "m2", "m3").Added.Should()
+            .HaveCount(4, "the unidentified endpoint cannot be both members");
         _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered, member: 2));
         _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered, member: 3));
         _probed[1] = Probed("http://10.0.0.2:2379", EndpointSource.Configured, member: 2);
@@ -124,11 +126,12 @@ public sealed class MemberDiscoveryTests
     public void Members_beyond_the_discovery_limit_are_counted_as_skipped()
     {
         var discovery = CreateDiscovery();
-        var list = TestMembers.MemberList(2000);
+        var list = TestMembers.MemberList(50);
+        CheckCandidates(discovery, list);
 
         var first = Update(discovery, list);
         (first.Added.Count, first.SkippedCount).Should()
-            .Be((MemberDiscovery.MaxDiscoveredEndpoints, 2000 - 1 - MemberDiscovery.MaxDiscoveredEndpoints));
+            .Be((MemberDiscovery.MaxDiscoveredEndpoints, 50 - 1 - MemberDiscovery.MaxDiscoveredEndpoints));
 
         _probed.AddRange(first.Added.Select(a => Probed(a.ToString(), EndpointSource.Discovered)));
         var second = Update(discovery, list);
@@ -160,7 +163,7 @@ public sealed class MemberDiscoveryTests
     [Fact]
     public void Member_probed_at_its_second_address_causes_no_changes()
     {
-        _probed.Add(Probed("http://m2:2", EndpointSource.Discovered));
+        _probed.Add(Probed("http://m2:2", EndpointSource.Discovered, member: 2));
         var discovery = CreateDiscovery();
 
         for (var evaluation = 0; evaluation < 2 * MemberDiscovery.RemovalThreshold; evaluation++)
@@ -212,38 +215,111 @@ public sealed class MemberDiscoveryTests
         _probed[0] = Probed("http://etcd:2379", EndpointSource.Configured, member: 1) with { Kind = kind };
         var list = Advertise("http://etcd:2379", "http://mN:2379");
 
-        Update(CheckCandidates(list), list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
+        Update(CreateDiscovery(), list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
 
         _probed.AddRange(list.Select(m => Probed(m.ClientUrls[1], EndpointSource.Discovered, m.Id)));
         Update(CreateDiscovery(), list).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
     }
 
     [Fact]
-    public void Member_behind_an_advertised_Service_is_added_only_after_its_own_address_has_responded()
+    public void Addresses_that_do_not_work_are_explained_and_added_once_they_respond()
     {
-        _probed[0] = Probed("http://etcd:2379", EndpointSource.Configured, member: 1);
+        _probed[0] = WithRead(Probed("http://etcd:2379", EndpointSource.Configured, member: 1), failure: null);
         List<ClusterMember> list = [.. Advertise("http://mN:2379", "http://etcd:2379"), new(4, "", [], true)];
         var view = CreateView(list);
-        Update(CreateDiscovery(), list).Added.Should().BeEmpty();
+        var discovery = CreateDiscovery();
+        CheckCandidates(discovery, list, "m1", "m2", "m3");
 
-        var discovery = CheckCandidates(list, silentHost: "m2");
+        discovery.Update(view, _probed).Added.Should().BeEmpty();
+        discovery.FindProblem(view, _probed).Should().Mention("http://m1:2379", "no such host", "--endpoints");
 
-        Update(discovery, list).Added.Select(a => a.Label).Should().Equal("m1:2379", "m3:2379");
-        discovery.FindProblem(view, _probed).Should().Mention("http://m2:2379", "--endpoints");
-        _probed.AddRange(list.Where(m => m.Id is 1 or 3).Select(m => Probed(m.ClientUrls[0], EndpointSource.Discovered, m.Id)));
-        Enumerable.Range(0, MemberDiscovery.CandidateCheckPeriod).SelectMany(_ => discovery.GetDueCandidates(view, _probed)).ToList()
-            .Should().Equal(Address("http://m2:2379"));
+        CheckCandidates(discovery, list);
 
-        discovery.OnCandidateChecked(Address("http://m2:2379"), hasResponded: true);
-
-        Update(discovery, list).Added.Select(a => a.Label).Should().Equal("m2:2379");
+        discovery.Update(view, _probed).Added.Select(a => a.Label).Should().Equal("m1:2379", "m2:2379", "m3:2379");
         discovery.FindProblem(view, _probed).Should().BeNull();
     }
 
     [Fact]
-    public void Member_that_is_down_is_added_without_a_check_if_its_Service_is_not_probed() =>
-        Update(CreateDiscovery(), Advertise("http://mN:2379", "http://etcd:2379")).Added.Select(a => a.Label).Should()
-            .Equal("m2:2379", "m3:2379");
+    public void Member_that_is_down_at_startup_is_added_because_the_other_addresses_work()
+    {
+        _probed[0] = WithRead(Probed("http://etcd:2379", EndpointSource.Configured, member: 1), failure: null);
+
+        Update(CreateDiscovery(), Advertise("http://mN:2379", "http://etcd:2379"), "m2").Added.Select(a => a.Label).Should()
+            .Equal("m1:2379", "m2:2379", "m3:2379");
+    }
+
+    [Theory]
+    [InlineData("m2,m3", 2)]
+    [InlineData("m1,m2,m3", 0)]
+    public void Address_of_the_running_member_decides_whether_the_others_are_down(string unresponsive, int added)
+    {
+        _probed[0] = WithRead(Probed("http://10.0.0.1:2379", EndpointSource.Configured, member: 1), FailureReason.NoLeader);
+
+        Update(CreateDiscovery(), TestMembers.MemberList(3), unresponsive.Split(',')).Added.Should().HaveCount(added);
+    }
+
+    [Fact]
+    public void Unresponsive_members_that_a_quorum_has_needed_are_not_added_even_during_a_later_outage()
+    {
+        var discovery = CreateDiscovery();
+        var list = TestMembers.MemberList(3);
+        _probed[0] = Probed("http://m1:2379", EndpointSource.Configured, member: 1);
+        Update(discovery, list, "m2", "m3").Added.Should().BeEmpty();
+        discovery.FindProblem(CreateView(list), _probed).Should().BeNull("the first read has not completed");
+
+        foreach (var failure in new FailureReason?[] { null, FailureReason.Timeout })
+        {
+            _probed[0] = WithRead(_probed[0], failure);
+
+            Update(discovery, list, "m2", "m3").Added.Should().BeEmpty();
+            discovery.FindProblem(CreateView(list), _probed).Should().Mention("http://m2:2379");
+        }
+    }
+
+    [Theory]
+    [InlineData(false, 2)]
+    [InlineData(true, 0)]
+    public void Quorum_removes_the_endpoints_that_it_needs_unless_they_have_ever_responded(bool haveResponded, int removed)
+    {
+        var discovery = CreateDiscovery();
+        _probed[0] = WithRead(Probed("http://m1:2379", EndpointSource.Configured, member: 1), failure: null);
+        _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered, haveResponded ? 2UL : null));
+        _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered, haveResponded ? 3UL : null));
+
+        var changes = Enumerable.Range(0, MemberDiscovery.RemovalThreshold).Select(_ => Update(discovery, TestMembers.MemberList(3)))
+            .ToList()[^1];
+
+        changes.Removed.Should().HaveCount(removed).And.Equal(changes.Unreachable);
+    }
+
+    [Fact]
+    public void Endpoints_that_are_retained_by_a_reload_remain_known_to_work()
+    {
+        var discovery = CreateDiscovery();
+        _probed[0] = WithRead(Probed("http://m1:2379", EndpointSource.Configured, member: 1), failure: null);
+        _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered));
+        _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered));
+
+        discovery.Retain(_probed).Should().HaveCount(2);
+
+        Update(discovery, TestMembers.MemberList(3)).Unreachable.Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData(ConnectionProblem.CertificateExpired, 2)]
+    [InlineData(ConnectionProblem.CertificateNameMismatch, 0)]
+    internal void Expired_certificate_is_the_members_fault_but_another_name_is_not(ConnectionProblem problem, int added)
+    {
+        var discovery = CreateDiscovery();
+        _probed[0] = WithRead(Probed("http://m1:2379", EndpointSource.Configured, member: 1), failure: null);
+        var view = CreateView(TestMembers.MemberList(3));
+        foreach (var address in discovery.GetDueCandidates(view, _probed))
+        {
+            discovery.OnCandidateChecked(address, GrpcFailure.Unreachable(GrpcFailureKind.Tls, "TLS", problem));
+        }
+
+        discovery.Update(view, _probed).Added.Should().HaveCount(added);
+    }
 
     [Fact]
     public void Member_that_a_gateway_currently_reaches_is_added()
@@ -259,7 +335,7 @@ public sealed class MemberDiscoveryTests
         var list = Advertise("http://etcd:2379", "http://mN:2379");
         _probed[0] = Probed("http://m1:2379", EndpointSource.Configured, member: 1);
 
-        var added = Update(CheckCandidates(list), list).Added;
+        var added = Update(CreateDiscovery(), list).Added;
 
         added.Select(a => a.Label).Should().Equal("etcd:2379", "m2:2379", "m3:2379");
         _probed.AddRange(added.Select((a, i) => Probed(a.ToString(), EndpointSource.Discovered, (ulong)i + 1)));
@@ -295,19 +371,6 @@ public sealed class MemberDiscoveryTests
         CreateDiscovery().FindProblem(ClusterView.Create([]), [_probed[0] with { Kind = EndpointKind.Proxy }]).Should()
             .Mention("gRPC proxy", "--endpoints");
 
-    [Fact]
-    public void Advertised_addresses_that_never_respond_are_explained_unless_one_responds()
-    {
-        var view = CreateView(TestMembers.MemberList(3));
-        var unreachable = Reports.TestClusters.CreateEndpoint(2, null, 3, (ProbeOperation.Status, FailureReason.Dns, "no address"));
-        _probed.Add(unreachable with { Source = EndpointSource.Discovered });
-
-        CreateDiscovery().FindProblem(view, _probed).Should().Mention("http://m2:2379", "--endpoints");
-
-        _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered, member: 3));
-        CreateDiscovery().FindProblem(view, _probed).Should().BeNull();
-    }
-
     /// <summary>Creates three members that advertise the URLs, with their number in place of N.</summary>
     private static List<ClusterMember> Advertise(params string[] urls) =>
     [
@@ -321,19 +384,28 @@ public sealed class MemberDiscoveryTests
     private static MemberDiscovery CreateDiscovery(string endpoint = "http://m1:2379") =>
         new(new ClusterConfiguration { Name = "a", Endpoints = [Address(endpoint)] });
 
-    private MemberDiscovery CheckCandidates(IReadOnlyList<ClusterMember> list, string? silentHost = null)
+    /// <summary>Runs one period of checks, in which every address responds except those of the given hosts.</summary>
+    private void CheckCandidates(MemberDiscovery discovery, IReadOnlyList<ClusterMember> list, params string[] unresponsive)
     {
-        var discovery = CreateDiscovery();
-        foreach (var address in discovery.GetDueCandidates(CreateView(list), _probed))
+        var view = CreateView(list);
+        var failure = GrpcFailure.Unreachable(GrpcFailureKind.Dns, "no such host");
+        var due = Enumerable.Range(0, MemberDiscovery.CandidateCheckPeriod).SelectMany(_ => discovery.GetDueCandidates(view, _probed));
+        foreach (var address in due)
         {
-            discovery.OnCandidateChecked(address, hasResponded: address.Host != silentHost);
+            discovery.OnCandidateChecked(address, unresponsive.Contains(address.Host) ? failure : null);
         }
-
-        return discovery;
     }
 
-    private DiscoveryChanges Update(MemberDiscovery discovery, IReadOnlyList<ClusterMember> list) =>
-        discovery.Update(CreateView(list), _probed);
+    private DiscoveryChanges Update(MemberDiscovery discovery, IReadOnlyList<ClusterMember> list, params string[] unresponsive)
+    {
+        CheckCandidates(discovery, list, unresponsive);
+        return discovery.Update(CreateView(list), _probed);
+    }
+
+    private static EndpointSnapshot WithRead(EndpointSnapshot endpoint, FailureReason? failure) => endpoint with
+    {
+        Operations = [new OperationSnapshot(ProbeOperation.Get, new ProbeResult { Failure = failure }, null, TimeSpan.Zero)],
+    };
 
     private static EndpointAddress Address(string text) =>
         EndpointAddress.Parse(text, false).Address ?? throw new ArgumentException(text);
@@ -344,6 +416,7 @@ public sealed class MemberDiscoveryTests
         Source = source,
         Operations = [],
         Sample = null,
+        Kind = member is null ? null : EndpointKind.Member,
         LastMemberId = member,
         Members = null,
     };
