@@ -36,6 +36,8 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private ulong? _previousClusterId;
     private ulong? _clusterId;
     private Instant? _leaderlessSince;
+    private Instant? _membershipChangedAt;
+    private bool _didListsDiffer;
 
     /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
     public bool NeedsStatusRefresh =>
@@ -62,6 +64,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         var memberEndpoints = _endpointHealth.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
         _sharedIds.Update(memberEndpoints);
         var view = ClearToleranceIfLeaderless(CreateView(memberEndpoints, probes), now);
+        RecordMembershipChange(view, now);
         UpdateMemberList(view.MemberList, memberEndpoints);
 
         // Consistency comes first. A restore resets the split-brain and leadership history, and a violation can confirm a split brain.
@@ -77,6 +80,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
             IsLeaderTermUnknown = view.Leader is not null && _leadership.LeaderTerm is null,
             RecentElections = _leadership.RecentElections,
+            IsMembershipChanging = _membershipChangedAt is { } changedAt && now - changedAt < ClusterState.MembershipChangeDuration,
             Violations = _violations,
             PreviousClusterId = _previousClusterId,
             Restores = _restores,
@@ -171,6 +175,19 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         var isElectionOverdue = now - _leaderlessSince.Value >= _maxElectionDuration;
         var isUnknown = isElectionOverdue ? view.FailureTolerance >= 0 : view is { FailureTolerance: > 0, HealthyVoterCount: 0 };
         return isUnknown ? view with { FailureTolerance = null } : view;
+    }
+
+    /// <summary>A change shows first in the list of one endpoint, and then in the list that most endpoints report.</summary>
+    private void RecordMembershipChange(ClusterView view, Instant now)
+    {
+        var listsDiffer = view.DistinctMemberListCount > 1;
+        var hasListChanged = _memberList is not null && !MemberListComparer.Instance.Equals(_memberList, view.MemberList);
+        if (!_didListsDiffer && (listsDiffer || hasListChanged))
+        {
+            _membershipChangedAt = now;
+        }
+
+        _didListsDiffer = listsDiffer;
     }
 
     private void UpdateMemberList(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointHealth> endpoints)

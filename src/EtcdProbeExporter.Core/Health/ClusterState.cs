@@ -13,6 +13,12 @@ namespace EtcdProbeExporter.Health;
 internal sealed record ClusterState(
     ClusterSnapshot Probes, IReadOnlyList<EndpointHealth> Endpoints, ClusterView View, SplitBrainStatus SplitBrain)
 {
+    /// <summary>
+    /// How long a membership change is in progress. A new member must start, and the members are queried at different times, so their
+    /// responses differ for a few probe intervals.
+    /// </summary>
+    public static readonly TimeSpan MembershipChangeDuration = TimeSpan.FromMinutes(1);
+
     /// <summary>The changes that this evaluation added to the history of the cluster.</summary>
     public StateChanges Changes { get; init; } = StateChanges.None;
 
@@ -38,6 +44,9 @@ internal sealed record ClusterState(
 
     /// <summary>When the term increased in the last 15 minutes, oldest first, with one entry for each election.</summary>
     public IReadOnlyList<Instant> RecentElections { get; init; } = [];
+
+    /// <summary>Whether the member list changed within <see cref="MembershipChangeDuration"/>. A one-off check cannot tell.</summary>
+    public bool IsMembershipChanging { get => field && !IsSingleCheck; init; }
 
     /// <summary>The ID that the cluster had before it last changed, or null if the exporter has seen no change.</summary>
     public ulong? PreviousClusterId { get; init; }

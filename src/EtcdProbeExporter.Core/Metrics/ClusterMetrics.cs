@@ -246,7 +246,7 @@ internal static class ClusterMetrics
 
     /// <summary>Returns the cluster view, or null if the results of a voting member have expired.</summary>
     private static ClusterView? GetCurrentView(ClusterState state) =>
-        GetView(state) is { Voters: { } voters } view && !voters.Any(v => v.HasExpiredResults) ? view : null;
+        GetView(state) is { Voters: { } voters } view && !voters.Any(v => v.LacksResults) ? view : null;
 
     /// <summary>Returns the client certificate that expires first, or null if none is in use.</summary>
     private static CertificateValidity? FindFirstToExpire(ClusterState state) =>

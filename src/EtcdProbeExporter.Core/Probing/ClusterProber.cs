@@ -4,6 +4,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Probing;
@@ -168,10 +169,14 @@ internal sealed class ClusterProber : IDisposable
         // skips puts, the only puts that fail are those to members that are down. An old success with no later failure means that no put
         // was attempted. A member that rejects the exporter may still serve other clients.
         return skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null || p.LastSuccessAt is not null) ? false
-            : !skipReasons.Contains(SkipReason.QuotaGuard) && puts.Any(p => p.Last is { Succeeded: false, IsExporterSpecific: false })
-                ? false
+            : !skipReasons.Contains(SkipReason.QuotaGuard) && puts.Any(HasFailedForAllClients) ? false
             : null;
     }
+
+    // A name that used to work loses its DNS record when its pod stops.
+    private static bool HasFailedForAllClients(OperationSnapshot put) =>
+        put is { Last: { Succeeded: false, IsExporterSpecific: false } }
+            or { Last.Problem: ConnectionProblem.HostNotFound, LastSuccessAt: not null };
 
     private FailoverProbe CreateFailoverProbe(ProbeOperation operation) => new(
         new OperationState(operation, _observer, FailoverExpiry, _time, Cluster.Pauses),

@@ -28,12 +28,11 @@ internal static class ClusterFindings
 
     public static IEnumerable<Finding> Evaluate(ClusterState state, Thresholds thresholds)
     {
-        var view = state.View;
         return
         [
             .. CheckSplitBrain(state), .. CheckViolations(state), .. CheckAvailability(state),
             .. QuorumMessages.CheckFailureTolerance(state), .. CheckRestores(state),
-            .. CheckMembership(view), .. CheckUnprobed(state), .. CheckElections(state, thresholds),
+            .. CheckMembership(state), .. CheckUnprobed(state), .. CheckElections(state, thresholds),
             .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
             .. CheckCredentials(state),
             .. state.Backups.SelectMany(backup => CheckBackup(backup, state.TakenAt, thresholds)),
@@ -164,10 +163,14 @@ internal static class ClusterFindings
         state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(r => CreateNote(
             AlertCatalog.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restore}"));
 
-    private static IEnumerable<Finding> CheckMembership(ClusterView view)
+    private static IEnumerable<Finding> CheckMembership(ClusterState state)
     {
+        var view = state.View;
         var mismatch = view.Mismatch;
-        foreach (var endpoint in mismatch.NotInMemberList)
+
+        // Discovery removes its own outdated and duplicate endpoints.
+        var configured = state.Endpoints.Where(e => e.Probes.Source == EndpointSource.Configured).Select(e => e.Label);
+        foreach (var endpoint in mismatch.NotInMemberList.Intersect(configured))
         {
             yield return CreateFinding(LatentCauses.NotInMemberList,
                 $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
@@ -194,12 +197,12 @@ internal static class ClusterFindings
                 $"the member at {endpoint} and the member list disagree on whether it is a learner");
         }
 
-        foreach (var endpoint in mismatch.DuplicateMember)
+        foreach (var endpoint in mismatch.DuplicateMember.Intersect(configured))
         {
             yield return CreateFinding(LatentCauses.DuplicateMember, $"{endpoint} points to the same member as another endpoint");
         }
 
-        if (view.DistinctMemberListCount > 1)
+        if (view.DistinctMemberListCount > 1 && !state.IsMembershipChanging)
         {
             yield return CreateFinding(LatentCauses.MemberListsDiffer,
                 $"members disagree on the cluster membership: they report {view.DistinctMemberListCount} different member lists");
@@ -210,6 +213,16 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> CheckUnprobed(ClusterState state)
     {
         var mismatch = state.View.Mismatch;
+        if (state.DiscoveryProblem is { } problem)
+        {
+            List<string> names = [.. mismatch.NotProbed, .. mismatch.LearnerNotProbed];
+            var note = names.Count > 0
+                ? Create($"discovery cannot probe every member (not probed: {FormatNames(names)})")
+                : CreateNote(AlertCatalog.MemberListMismatch, "discovery cannot probe every member");
+            yield return note with { Evidence = problem, NoticeAdvice = "List each member's own address as an endpoint of the exporter." };
+            yield break;
+        }
+
         if (mismatch.NotProbed.Count > 0)
         {
             yield return Create($"members that are in the member list but are not probed: {FormatNames(mismatch.NotProbed)}");
@@ -218,11 +231,6 @@ internal static class ClusterFindings
         if (mismatch.LearnerNotProbed.Count > 0)
         {
             yield return Create($"learners that are not probed: {FormatNames(mismatch.LearnerNotProbed)}");
-        }
-
-        if (state.DiscoveryProblem is { } problem)
-        {
-            yield return CreateNote(AlertCatalog.MemberListMismatch, "discovery cannot probe every member") with { Evidence = problem };
         }
 
         Finding Create(string text) => CreateNote(AlertCatalog.MemberListMismatch, text) with { AlertsIfLasting = !state.IsSingleCheck };
@@ -245,7 +253,7 @@ internal static class ClusterFindings
         if (state.MembersOverDiscoveryLimit is > 0 and var unprobed)
         {
             yield return CreateFinding(
-                LatentCauses.MemberListsDiffer with { NoticePeriod = TimeSpan.Zero },
+                LatentCauses.MemberListsDiffer,
                 $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and {unprobed} are not");
         }
     }
@@ -257,12 +265,15 @@ internal static class ClusterFindings
     {
         var view = state.View;
 
-        // The members are queried at different times, so their terms differ for a moment after every election.
+        // The members are queried at different times, so their terms differ for a moment after every election. A joining member
+        // starts at an older term.
         var followsElection = state.Endpoints.All(endpoint => endpoint.Traits.IsNormal)
             && state.RecentElections is [.., var last] && state.Probes.TakenAt - last < TermSettlingTime;
-        if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None && !followsElection)
+        var isSettling = followsElection || state.IsMembershipChanging;
+        if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None && !isSettling)
         {
-            var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} is at term {m.Status.Term}");
+            var behind = state.Endpoints.Where(e => e.Metadata?.ClusterId == view.MainClusterId && e.Metadata?.Term < view.MaxTerm)
+                .Select(e => $"{e.Label} is at term {e.Metadata!.Term}");
             yield return CreatePendingNote(
                 AlertCatalog.TermDivergence, $"raft terms differ: {string.Join(", ", behind)}. The highest term is {view.MaxTerm}");
         }

@@ -15,6 +15,11 @@ internal static class EndpointFindings
     public static IEnumerable<Finding> Evaluate(CauseContext context)
     {
         var (endpoint, state, thresholds) = (context.Endpoint, context.State, context.Memory.Thresholds);
+        if (IsLeaving(endpoint.Probes, state.View))
+        {
+            return [];
+        }
+
         return
         [
             .. CheckKind(endpoint, state),
@@ -29,6 +34,11 @@ internal static class EndpointFindings
             .. CheckQuota(endpoint.Probes, state, thresholds),
         ];
     }
+
+    /// <summary>Whether discovery is about to remove the endpoint, because no member advertises it anymore.</summary>
+    private static bool IsLeaving(EndpointSnapshot endpoint, ClusterView view) =>
+        endpoint.Source == EndpointSource.Discovered && view.Mismatch.NotInMemberList.Contains(endpoint.Address.Label)
+        && !ClusterMember.IsOwnAddress(endpoint.Address.Authority, view.MemberList);
 
     // These are not problems, but the kind of an endpoint limits what can be reported about it.
     private static IEnumerable<Finding> CheckKind(EndpointHealth endpoint, ClusterState state)

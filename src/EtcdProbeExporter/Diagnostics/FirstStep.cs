@@ -46,6 +46,13 @@ internal sealed record FirstStep(Cause Cause, string Text)
         }
 
         var endpoint = state.FindEndpoint(finding.Endpoint);
+        if (cause.Target == RemediationTarget.Configuration && endpoint?.Probes.Source == EndpointSource.Discovered)
+        {
+            // The address is not in the configuration, so there is nothing to correct there.
+            cause = cause with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };
+            finding = finding with { StepTemplate = RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["discovered"]) };
+        }
+
         var (member, node) = endpoint is null ? ("", "")
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
         var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);

@@ -27,19 +27,21 @@ internal static class QuorumMessages
 
     /// <summary>
     /// Returns a fault if one more member failure would stop all writes. Clusters with one or two voting members are excluded, because they
-    /// tolerate no failure by design.
+    /// tolerate no failure by design. So is a cluster that lacks only a member that was just added, which has its own finding.
     /// </summary>
     public static IEnumerable<Finding> CheckFailureTolerance(ClusterState state)
     {
+        var unavailable = state.View.Voters?.Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader)) ?? [];
+        if (state.IsMembershipChanging && unavailable.All(v => v.Member.NeverStarted))
+        {
+            yield break;
+        }
+
         if (state.View is { FailureTolerance: 0, Voters: { Count: > 2 and var count } voters, QuorumSize: { } quorum } view)
         {
             var participants = voters.Count(v => v.ParticipatesInQuorum(view.HasEffectiveLeader));
             var missing = DescribeMissingVoters(state).ToList();
-            List<string> names =
-            [
-                .. voters.Where(v => !v.ParticipatesInQuorum(view.HasEffectiveLeader)).Select(v => v.DisplayName)
-                    .Order(StringComparer.Ordinal),
-            ];
+            var names = unavailable.Select(v => v.DisplayName).Order(StringComparer.Ordinal).ToList();
             yield return Finding.CreateFault(
                 ClusterCauses.FailureToleranceExhausted,
                 null,

@@ -12,11 +12,12 @@ internal static class Ranking
     {
         // Without quorum, only the time that it takes to bring a member back matters.
         var ignoresSeverity = state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
+        var isAnyLeaderless = state.Endpoints.Any(e => e is { State: EndpointState.NoLeader } or { Probes.Status.HasLeader: false });
         return
         [
             .. findings.Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info })
                 .OrderByDescending(finding => finding.IsAboutData)
-                .ThenBy(finding => finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding))
+                .ThenBy(finding => finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding, isAnyLeaderless))
                 .ThenByDescending(finding => finding.Impact == Impact.AllWrites)
                 .ThenBy(finding => ignoresSeverity ? Severity.Critical : finding.Level)
                 .ThenByDescending(finding => (finding.Cause!.IsDegradation, IsTracked: finding.Impact is not null))
@@ -27,12 +28,13 @@ internal static class Ranking
         ];
     }
 
-    private static Urgency GetUrgency(Finding finding) => finding switch
+    private static Urgency GetUrgency(Finding finding, bool isAnyLeaderless) => finding switch
     {
         { IsFault: false } => Urgency.Prevention,
         { IsClusterImpact: true, Level: Severity.Critical } => Urgency.UnexplainedOutage,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { IsSlowness: true } => Urgency.Degradation,
+        { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } } when isAnyLeaderless => Urgency.Deferred,
         { Step.Action: RemediationAction.Investigate or RemediationAction.Wait } => Urgency.Investigate,
         { Cause.IsExporterSide: true } => Urgency.RepairExporter,
         _ => Urgency.Repair,

@@ -225,19 +225,19 @@ internal sealed record ClusterView
         context.ServesQuorumRequests
             && LeaderVotes.GetMaxVoteCount(voterSamples, context.ClaimedSince) + CountVotersWithoutStatus(voterSamples, voters) > 0;
 
-    /// <summary>Counts the voting members that respond but do not report their status, or whose results have expired.</summary>
+    /// <summary>Counts the voting members that respond but do not report their status, or that have no current results.</summary>
     private static int CountVotersWithoutStatus(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters) =>
-        voters?.Count(v => (v.IsResponding || v.HasExpiredResults) && voterSamples.TrueForAll(s => s.Status.MemberId != v.Member.Id))
+        voters?.Count(v => (v.IsResponding || v.LacksResults) && voterSamples.TrueForAll(s => s.Status.MemberId != v.Member.Id))
             ?? (voterSamples.Count == 0 ? 1 : 0);
 
     /// <summary>
-    /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed or its
-    /// results have expired. Successful requests prove that a quorum exists, so the result is then at least zero, however the members look
+    /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed or has
+    /// no current results. Successful requests prove that a quorum exists, so the result is then at least zero, however the members look
     /// to the exporter.
     /// </summary>
     private static int? GetFailureTolerance(IReadOnlyList<Voter>? voters, bool hasEffectiveLeader, bool servesQuorumRequests)
     {
-        if (voters is null || voters.Any(v => !v.IsKnown || v.HasExpiredResults))
+        if (voters is null || voters.Any(v => !v.IsKnown || v.LacksResults))
         {
             return null;
         }

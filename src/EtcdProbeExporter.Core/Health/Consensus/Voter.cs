@@ -10,8 +10,9 @@ internal sealed record Voter(ClusterMember Member, EndpointHealth? Endpoint, boo
 {
     public bool IsKnown => Endpoint is not null || Member.NeverStarted;
 
-    /// <summary>Whether the endpoint's results have expired, so that nothing shows whether the member is up or down.</summary>
-    public bool HasExpiredResults => Endpoint is { State: EndpointState.Unknown, Metadata: null, Probes.HasOverdueProbe: true };
+    /// <summary>Whether the endpoint's results are pending or expired, so that nothing shows whether the member is up or down.</summary>
+    public bool LacksResults =>
+        Endpoint is { State: EndpointState.Unknown, Metadata: null, Probes: { HasOverdueProbe: true } or { IsFirstRoundComplete: false } };
 
     /// <summary>The name to show to users. See <see cref="MemberNames"/>.</summary>
     public string DisplayName { get => field ?? MemberNames.Format(Member.Name, Member.Id, null, null); init; }

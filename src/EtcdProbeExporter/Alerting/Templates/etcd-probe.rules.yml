@@ -554,6 +554,7 @@ groups:
           duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
           original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
           foreign, foreign_cluster: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
+          lists_differ: "Run etcdctl member list against each member, and read the log output of the member whose list differs. Do not add or remove members until they agree."
           otherwise: "Compare etcdctl member list with the exporter's endpoints. Correct the exporter's configuration, not the member list."
       - alert: EtcdVersionsDiffer
         expr: |-
@@ -642,7 +643,8 @@ groups:
           no_backend: "Restore connectivity from {endpoint} to the members. The endpoint is a proxy or load balancer with no available backend."
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
           name_server_silent: "Repair the DNS server that the exporter uses. Do not restart the members; they may be healthy."
-          name_unknown: "Correct the host name of {endpoint} in the exporter's configuration or in DNS. Do not restart the member; it may be healthy."
+          name_unknown: "Correct the host name of {endpoint} in the exporter's configuration or in DNS. If the name is right, check that its member is running: a stopped pod has no DNS record."
+          discovered: "Check the DNS record, certificate and --advertise-client-urls of member {member}. The exporter took {endpoint} from the member list."
           wrong_scheme: "Correct the scheme of {endpoint} in the exporter's configuration: https:// if it uses TLS, otherwise http://. A load balancer without a backend can look the same."
           not_etcd: "Correct the port of {endpoint} in the exporter's configuration. It must be etcd's client port, usually 2379."
           no_client_certificate: "Correct the exporter's credentials: {endpoint} requires a client certificate. Set cert_file and key_file, or --cert and --key."

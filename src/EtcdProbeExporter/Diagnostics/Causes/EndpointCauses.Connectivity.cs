@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -24,13 +25,14 @@ internal static partial class EndpointCauses
     public static readonly Cause DnsNameNotFound =
         new("name_unknown", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
-            RequiredEvidence = "The DNS lookup returns no address.",
+            RequiredEvidence = "The DNS lookup returns no address, and the name is not known to work or its member still responds.",
             PresentTense = "cannot be resolved (the DNS lookup returns no address)",
             PastTense = "could not be resolved (the DNS lookup returned no address)",
             ShortText = "no DNS record",
             State = EndpointState.Unreachable,
             IsExporterSide = true,
-            Condition = WhenProblemIs(ConnectionProblem.HostNotFound),
+            Condition = static (endpoint, cluster) => HasProblem(endpoint, ConnectionProblem.HostNotFound)
+                && (endpoint.IsResponding || !IsKnownToWork(endpoint.Probes, cluster)),
         };
 
     public static readonly Cause WrongScheme =
@@ -91,12 +93,12 @@ internal static partial class EndpointCauses
 
     public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
     {
-        RequiredEvidence = "The node refuses the connection, so nothing is listening.",
+        RequiredEvidence = "The node refuses the connection, or an address that is known to work has no DNS record, as for a stopped pod.",
         PresentTense = "is down",
         PastTense = "was down",
         ShortText = "down",
         State = EndpointState.Unreachable,
-        Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused),
+        Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused, ConnectionProblem.HostNotFound),
         StepRunbook = Cause.StartupRunbook,
     };
 
@@ -173,6 +175,29 @@ internal static partial class EndpointCauses
             PresentTense = "is unreachable for large packets",
             PastTense = "was unreachable for large packets",
         };
+
+    /// <summary>
+    /// Whether the address works from here when its member runs. Members advertise alike, so one own address that has responded speaks for
+    /// the others. Discovery adds only addresses that are known to work.
+    /// </summary>
+    private static bool IsKnownToWork(EndpointSnapshot endpoint, ClusterState cluster)
+    {
+        if (endpoint.HasResponded || endpoint.Source == EndpointSource.Discovered)
+        {
+            return true;
+        }
+
+        // If writes succeed and need members that have never responded, those members are running.
+        var view = cluster.View;
+        if (cluster.Probes.IsWritable == true && view.Voters?.Count(v => v.Endpoint?.Probes.HasResponded != false) < view.QuorumSize)
+        {
+            return false;
+        }
+
+        return IsOwnAddress(endpoint) && cluster.Probes.Endpoints.Any(other => other.HasResponded && IsOwnAddress(other));
+
+        bool IsOwnAddress(EndpointSnapshot probes) => ClusterMember.IsOwnAddress(probes.Address.Authority, view.MemberList);
+    }
 
     /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
     private static bool IsAliveForPeers(EndpointHealth endpoint, ClusterState cluster) => cluster.PeerTraffic?.IsAlive(endpoint) == true;

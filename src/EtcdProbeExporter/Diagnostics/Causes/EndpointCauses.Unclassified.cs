@@ -14,7 +14,8 @@ internal static partial class EndpointCauses
         ShortText = "not evaluated yet",
         State = EndpointState.Unknown,
         Specificity = Specificity.Vague,
-        Condition = static (endpoint, _) => !endpoint.Probes.IsFirstRoundComplete,
+        NoticePeriod = Cause.JoinDuration,
+        Condition = static (endpoint, _) => !endpoint.Probes.IsFirstRoundComplete && endpoint.StateDuration < Cause.JoinDuration,
     };
 
     public static readonly Cause Unknown = new("unknown", AlertCatalog.EndpointDown, RemediationAction.Investigate)

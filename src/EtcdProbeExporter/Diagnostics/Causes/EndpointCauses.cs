@@ -26,8 +26,8 @@ internal static partial class EndpointCauses
             ProxyWritesPartlyStalled,
             ProxyReadsPartlyStalled,
 
-            // Unreachable. If DNS fails, no connection was attempted. A member that has peer traffic or was removed must not be started,
-            // even if it refuses connections, so those causes precede the ones that rely on the connection error.
+            // Unreachable. A name that is known to work and has no DNS record counts like a refused connection. A member that has peer
+            // traffic or was removed must not be started, so those causes precede the ones that rely on the connection error.
             DnsServerUnresponsive,
             DnsNameNotFound,
             PartitionedFromClients,

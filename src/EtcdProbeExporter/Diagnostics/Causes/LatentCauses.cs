@@ -10,11 +10,6 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// </summary>
 internal static class LatentCauses
 {
-    /// <summary>
-    /// The members are queried at different times, so their responses differ for a few probe intervals after every change.
-    /// </summary>
-    private static readonly TimeSpan MembershipChangeDuration = TimeSpan.FromMinutes(1);
-
     public static readonly Cause CertificateExpiring =
         new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate)
         {
@@ -73,7 +68,7 @@ internal static class LatentCauses
     public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait)
     {
         RequiredEvidence = "A member and the member list disagree on whether it is a learner.",
-        NoticePeriod = MembershipChangeDuration,
+        NoticePeriod = ClusterState.MembershipChangeDuration,
     };
 
     public static readonly Cause DuplicateMember =
@@ -85,7 +80,6 @@ internal static class LatentCauses
     public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Investigate)
     {
         RequiredEvidence = "The members report different member lists, or the list exceeds the discovery limit.",
-        NoticePeriod = MembershipChangeDuration,
     };
 
     public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Investigate)

@@ -30,6 +30,9 @@ internal enum Urgency
     /// <summary>A fault that always results from another one.</summary>
     Consequence,
 
+    /// <summary>A fault on the exporter's side while a member reports no leader, which fixing the exporter would not change.</summary>
+    Deferred,
+
     /// <summary>A problem that has not caused a fault yet.</summary>
     Prevention,
 

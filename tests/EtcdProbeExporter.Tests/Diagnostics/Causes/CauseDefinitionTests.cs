@@ -110,6 +110,7 @@ public sealed class CauseDefinitionTests
         var known = Definitions.Select(definition => definition.Name).Concat(EnumLabels.All<EndpointState>().Select(state => state.Label()))
             .Concat(EnumLabels.All<StallLocation>().Select(location => location.Label()))
             .Concat(["cluster", "otherwise", "not_probed", "learner_not_probed", "foreign_cluster", "behind", "permission_denied"])
+            .Append("discovered")
             .ToHashSet();
 
         AlertCatalog.All.Select(alert => alert.Name).Distinct().SelectMany(name => RunbookSteps.ForAlert(name).Steps)
