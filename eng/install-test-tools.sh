@@ -36,7 +36,7 @@ for argument; do
   esac
 done
 if [ "$all" = true ]; then
-  packages+=(chromium:chromium g++:gcc git:git)
+  packages+=(chromium:chromium g++:gcc git:git haproxy:haproxy)
   optional+=(etcd-3.5-root prometheus-new victoria-metrics kubernetes)
   for tool in etcd-3.4 etcd-3.6 etcd-3.7 kine; do
     is_provided "$tool" || optional+=("$tool")

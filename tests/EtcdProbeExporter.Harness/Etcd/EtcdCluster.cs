@@ -126,6 +126,9 @@ internal class EtcdCluster : IAsyncDisposable
         return learner;
     }
 
+    /// <summary>Adds a voting member to the running cluster and starts it.</summary>
+    public Task<EtcdMember> AddVoterAsync(MemberNode node) => JoinAsync(NextMemberName(), node);
+
     /// <summary>Removes a stopped member and starts a new one with the same name and addresses and an empty data directory.</summary>
     public async Task<EtcdMember> ReplaceAsync(EtcdMember member)
     {

@@ -8,6 +8,10 @@ namespace EtcdProbeExporter.Harness.Exporter;
 /// <summary>Runs the exporter as a separate process and queries it over HTTP, as users do.</summary>
 internal sealed class ExporterProcess : IAsyncDisposable
 {
+    /// <summary>Makes the file in $0 the only source of host names, so that no result depends on the machine's DNS server.</summary>
+    private const string UseHostsFile =
+        """echo 'hosts: files' >"$0.nss" && mount --bind "$0.nss" /etc/nsswitch.conf && mount --bind "$0" /etc/hosts && exec "$@" """;
+
     private readonly RunningProcess _process;
     private readonly HttpClient _http;
 
@@ -61,15 +65,15 @@ internal sealed class ExporterProcess : IAsyncDisposable
     {
         string[] command = hostsFile is null
             ? [.. Command, .. arguments]
-            : ["unshare", "-m", "sh", "-c", "mount --bind \"$0\" /etc/hosts && exec \"$@\"", hostsFile, .. Command, .. arguments];
+            : ["unshare", "-m", "sh", "-c", UseHostsFile, hostsFile, .. Command, .. arguments];
         return RunningProcess.Start(command[0], command[1..], environment);
     }
 
     /// <summary>Runs the exporter until it exits. Use this for subcommands and invalid configurations.</summary>
     public static async Task<(int ExitCode, string Output, string Errors)> RunAsync(
-        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null)
+        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hostsFile = null)
     {
-        await using var process = RunningProcess.Start(Command[0], [.. Command.Skip(1), .. arguments], environment);
+        await using var process = StartProcess(arguments, environment, hostsFile);
         await process.WaitForExitAsync(TimeSpan.FromSeconds(60));
         return (process.ExitCode, process.Output, process.Errors);
     }
