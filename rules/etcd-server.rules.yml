@@ -44,7 +44,7 @@ groups:
   # for 5m, so one of these must hold too:
   #   1. The slowest fsyncs of the last 90s reach the next bucket bound. The 90s are shorter than the "for" duration, and longer than a minute,
   #      so a disk that stalls every minute pages. If they hold only one scrape, irate() uses the last two.
-  #   2. The mean since the previous scrape exceeds the threshold.
+  #   2. The mean of those 90s exceeds the threshold.
   #   3. Several fsyncs were slow, and now none completes.
   - alert: EtcdWalFsyncSlow
     expr: |-
@@ -52,7 +52,8 @@ groups:
         histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
           and (
             histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.512
-              or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.5
+              or (rate(etcd_disk_wal_fsync_duration_seconds_sum[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[1m30s])
+                or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m])) > 0.5
               or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[5m]) >= 2
                 and ignoring (le) irate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) == 0
           ),
@@ -101,7 +102,8 @@ groups:
         histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
           and (
             histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.256
-              or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.25
+              or (rate(etcd_disk_backend_commit_duration_seconds_sum[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count[1m30s])
+                or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m])) > 0.25
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m

@@ -546,7 +546,7 @@ spec:
       annotations:
         summary: Writes through an etcd endpoint are stalled.
         description: >-
-          {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) is reachable, but writes through it stall ({{ if printf "etcd_probe_endpoint_write_stall_seconds{kind='apply'} > 0 and on (instance, etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
+          {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) is reachable, but writes through it stall ({{ if printf "etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} and on (instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_write_stall_seconds{kind='apply'} > 0" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
           Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdEndpointWriteStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -1397,7 +1397,7 @@ spec:
     # for 5m, so one of these must hold too:
     #   1. The slowest fsyncs of the last 90s reach the next bucket bound. The 90s are shorter than the "for" duration, and longer than a minute,
     #      so a disk that stalls every minute pages. If they hold only one scrape, irate() uses the last two.
-    #   2. The mean since the previous scrape exceeds the threshold.
+    #   2. The mean of those 90s exceeds the threshold.
     #   3. Several fsyncs were slow, and now none completes.
     - alert: EtcdWalFsyncSlow
       expr: |-
@@ -1405,7 +1405,8 @@ spec:
           histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
             and (
               histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.512
-                or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.5
+                or (rate(etcd_disk_wal_fsync_duration_seconds_sum[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[1m30s])
+                  or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m])) > 0.5
                 or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[5m]) >= 2
                   and ignoring (le) irate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) == 0
             ),
@@ -1454,7 +1455,8 @@ spec:
           histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
             and (
               histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.256
-                or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.25
+                or (rate(etcd_disk_backend_commit_duration_seconds_sum[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count[1m30s])
+                  or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m])) > 0.25
             ),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 2m
