@@ -58,7 +58,7 @@ internal sealed class ClusterInstruments : IClusterObserver, IDisposable
         _metrics.Add(_cluster.Name, this);
         _probeSeries = new(_metrics.ClusterProbeFamilies, _cluster.Name);
         _stateSeries = new(_metrics.ClusterStateFamilies, _cluster.Name);
-        TryRun(() => _probeSeries.Record(new ProbeEvent.ProbingStarted(FailoverProbe.GetOperations(_cluster.Probe))));
+        TryRun(() => _probeSeries.Record(new ProbeEvent.ProbingStarted(ClusterProbe.GetOperations(_cluster.Probe))));
         deferred.ForEach(update => TryRun(update));
     });
 

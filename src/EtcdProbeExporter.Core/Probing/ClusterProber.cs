@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Probing;
 
 /// <summary>
 /// Runs all probes of one configured cluster: an <see cref="EndpointProber"/> for each endpoint, and the cluster probe
-/// (<see cref="FailoverProbe"/>). Results are published as <see cref="ProbeEvent"/>s and can be read at any time as a
+/// (<see cref="ClusterProbe"/>). Results are published as <see cref="ProbeEvent"/>s and can be read at any time as a
 /// <see cref="ClusterSnapshot"/>.
 /// </summary>
 /// <remarks>Endpoints can be added and removed while the probes run, but only by one thread at a time.</remarks>
@@ -54,14 +54,14 @@ internal sealed class ClusterProber : IDisposable
         Writes = new WriteGuard(cluster, () => _endpoints.Select(e => e.Endpoint.Member));
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
-        FailoverExpiry = ResultExpiry.ForProbes(cluster);
-        FailoverProbes = [.. FailoverProbe.GetOperations(cluster.Probe).Select(CreateFailoverProbe)];
+        ClusterProbeExpiry = ResultExpiry.ForProbes(cluster);
+        ClusterProbes = [.. ClusterProbe.GetOperations(cluster.Probe).Select(CreateClusterProbe)];
         foreach (var address in cluster.Configuration.Endpoints)
         {
             StartEndpoint(address, EndpointSource.Configured);
         }
 
-        _loops.Add(cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), RunFailoverProbesAsync);
+        _loops.Add(cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), RunClusterProbesAsync);
         _loops.AddRecurring(cluster.CreateErrorBoundary(ExporterComponent.Probe, "history check"), CheckHistoryAsync);
         _loops.AddRecurring(
             cluster.CreateErrorBoundary(ExporterComponent.Connection, "credential reload"),
@@ -79,10 +79,10 @@ internal sealed class ClusterProber : IDisposable
     public WriteGuard Writes { get; }
 
     /// <summary>The operations of the cluster probe.</summary>
-    public ImmutableArray<FailoverProbe> FailoverProbes { get; }
+    public ImmutableArray<ClusterProbe> ClusterProbes { get; }
 
-    /// <summary>Expires the results of <see cref="FailoverProbes"/>.</summary>
-    public ResultExpiry FailoverExpiry { get; }
+    /// <summary>Expires the results of <see cref="ClusterProbes"/>.</summary>
+    public ResultExpiry ClusterProbeExpiry { get; }
 
     /// <summary>
     /// When the probes of a one-off check last completed, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>. Their results do not
@@ -118,7 +118,7 @@ internal sealed class ClusterProber : IDisposable
 
     public ClusterSnapshot GetSnapshot()
     {
-        var operations = GetFailoverSnapshots();
+        var operations = GetClusterProbeSnapshots();
         var since = (ResultsFrozenAt ?? Cluster.Pauses.GetUnpausedTime()) - Cluster.Probe.Interval - Cluster.Probe.Timeout;
         var endpoints = ProxyBackends.Mark([.. _endpoints.Select(e => e.GetSnapshot())], operations, since);
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
@@ -142,7 +142,7 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>Returns the live state of an operation, or null if it is not probed. This method never blocks.</summary>
     /// <param name="endpoint">The endpoint, or null for the cluster probe.</param>
     public OperationState? FindOperation(EndpointAddress? endpoint, ProbeOperation operation) => endpoint is null
-        ? FailoverProbes.FirstOrDefault(probe => probe.Operation == operation)?.State
+        ? ClusterProbes.FirstOrDefault(probe => probe.Operation == operation)?.State
         : _endpointsByLabel.GetValueOrDefault(endpoint.Label)?.FindOperation(operation);
 
     /// <summary>
@@ -178,8 +178,8 @@ internal sealed class ClusterProber : IDisposable
         put is { Last: { Succeeded: false, IsExporterSpecific: false } }
             or { Last.Problem: ConnectionProblem.HostNotFound, LastSuccessAt: not null };
 
-    private FailoverProbe CreateFailoverProbe(ProbeOperation operation) => new(
-        new OperationState(operation, _observer, FailoverExpiry, _time, Cluster.Pauses),
+    private ClusterProbe CreateClusterProbe(ProbeOperation operation) => new(
+        new OperationState(operation, _observer, ClusterProbeExpiry, _time, Cluster.Pauses),
         _timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
         this,
         Cluster);
@@ -199,11 +199,11 @@ internal sealed class ClusterProber : IDisposable
         await _historyBarrier.WaitAsync(cancellationToken);
     }
 
-    private async Task RunFailoverProbesAsync(CancellationToken cancellationToken)
+    private async Task RunClusterProbesAsync(CancellationToken cancellationToken)
     {
         await WaitForFirstWriteAsync(cancellationToken);
         var loops = new LoopGroup(_time);
-        foreach (var probe in FailoverProbes)
+        foreach (var probe in ClusterProbes)
         {
             probe.AddLoops(loops);
         }
@@ -211,8 +211,8 @@ internal sealed class ClusterProber : IDisposable
         await loops.RunAsync(cancellationToken);
     }
 
-    private IReadOnlyList<OperationSnapshot> GetFailoverSnapshots() =>
-        [.. FailoverProbes.Where(probe => probe.IsSupported).Select(probe => probe.State.GetSnapshot())];
+    private IReadOnlyList<OperationSnapshot> GetClusterProbeSnapshots() =>
+        [.. ClusterProbes.Where(probe => probe.IsSupported).Select(probe => probe.State.GetSnapshot())];
 
     private void StartEndpoint(EndpointAddress address, EndpointSource source)
     {

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Probing;
 
 /// <summary>
 /// Runs one operation on a fixed schedule. <see cref="ProbeAsync"/> shows a whole probe, and a subclass supplies the request:
-/// <see cref="EndpointProbe"/> sends it through one endpoint, and <see cref="FailoverProbe"/> fails over between endpoints.
+/// <see cref="EndpointProbe"/> sends it through one endpoint, and <see cref="ClusterProbe"/> fails over between endpoints.
 /// </summary>
 internal abstract class ScheduledProbe(OperationState state, TickPace pace, ErrorBoundary errorBoundary, ClusterContext cluster)
 {

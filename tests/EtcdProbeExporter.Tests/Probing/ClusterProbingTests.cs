@@ -80,7 +80,7 @@ public sealed class ClusterProbingTests
     [InlineData(FailureReason.Connect, FailureReason.Connect, FailureReason.Tls)]
     internal void Most_informative_failure_is_selected(FailureReason expected, params FailureReason[] failures)
     {
-        FailoverProbe.SelectMostInformativeFailure([.. failures.Select(f => ProbeResult.Failed(f, ""))]).Failure.Should().Be(expected);
+        ClusterProbe.SelectMostInformativeFailure([.. failures.Select(f => ProbeResult.Failed(f, ""))]).Failure.Should().Be(expected);
     }
 
     /// <summary>

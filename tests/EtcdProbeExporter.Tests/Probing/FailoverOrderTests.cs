@@ -50,8 +50,8 @@ public sealed class FailoverOrderTests
     [InlineData(1, 250)]
     [InlineData(0.3, 100)]
     public void Hedge_delay_is_a_quarter_of_the_timeout_within_bounds(double timeout, double expected) =>
-        FailoverProbe.GetHedgeDelay(TimeSpan.FromSeconds(timeout)).Should().Be(TimeSpan.FromMilliseconds(expected));
+        ClusterProbe.GetHedgeDelay(TimeSpan.FromSeconds(timeout)).Should().Be(TimeSpan.FromMilliseconds(expected));
 
     private string GetOrder(long tick) =>
-        string.Join(' ', FailoverProbe.OrderEndpoints(_endpoints, tick, _failed.Contains, _learners.Contains));
+        string.Join(' ', ClusterProbe.OrderEndpoints(_endpoints, tick, _failed.Contains, _learners.Contains));
 }

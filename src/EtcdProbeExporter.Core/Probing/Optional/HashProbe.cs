@@ -24,7 +24,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// <param name="onViolation">Receives each confirmed mismatch.</param>
 [SuppressMessage("Design", "CA1001", Justification = "SemaphoreSlim needs no disposal unless its AvailableWaitHandle is used.")]
 internal sealed class HashProbe(
-    ClusterContext cluster, ClusterProber prober, Func<long?> getRevision, Action<ConsistencyViolation> onViolation) : IClusterProbe
+    ClusterContext cluster, ClusterProber prober, Func<long?> getRevision, Action<ConsistencyViolation> onViolation) : IEvidenceCollector
 {
     /// <summary>The delay before a mismatch is confirmed.</summary>
     public static readonly TimeSpan ConfirmationDelay = TimeSpan.FromSeconds(10);
@@ -72,7 +72,7 @@ internal sealed class HashProbe(
         }
     }
 
-    void IClusterProbe.ContinueFrom(ClusterMonitor previous) => ContinueFrom(previous.GetProbe<HashProbe>());
+    void IEvidenceCollector.ContinueFrom(ClusterMonitor previous) => ContinueFrom(previous.GetProbe<HashProbe>());
 
     public ClusterState Attach(ClusterState state) => state with { HashComparison = Update(state) };
 

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// <param name="Endpoint">The probes that run on each endpoint.</param>
 /// <param name="Cluster">Creates each probe that runs once for the cluster. The monitor has no state yet at that time.</param>
 internal sealed record OptionalProbeCatalog(
-    IReadOnlyList<OptionalProbeRegistration> Endpoint, IReadOnlyList<Func<ClusterMonitor, IClusterProbe>> Cluster)
+    IReadOnlyList<OptionalProbeRegistration> Endpoint, IReadOnlyList<Func<ClusterMonitor, IEvidenceCollector>> Cluster)
 {
     private static readonly OptionalProbeRegistration[] CoreEndpointProbes =
     [

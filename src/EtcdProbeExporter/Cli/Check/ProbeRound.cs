@@ -31,7 +31,7 @@ internal sealed class ProbeRound(ClusterProber prober)
         // outdated if a slow login on one endpoint made the round so long that the successful writes no longer count.
         var snapshot = prober.GetSnapshot();
         var isClusterProbeOutdated = snapshot.IsWritable == true
-            ? prober.FailoverProbes.Any(o => o is { IsSupported: true, State.Last.Succeeded: false })
+            ? prober.ClusterProbes.Any(o => o is { IsSupported: true, State.Last.Succeeded: false })
             : snapshot.GetLastResult(ProbeOperation.Put) is { Succeeded: true };
         if (isClusterProbeOutdated)
         {
@@ -153,9 +153,9 @@ internal sealed class ProbeRound(ClusterProber prober)
     /// </summary>
     private async Task ProbeClusterAsync(CancellationToken cancellationToken)
     {
-        prober.FailoverExpiry.Disable();
-        await Task.WhenAll(prober.FailoverProbes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
-        foreach (var probe in prober.FailoverProbes.Where(o => o.State.Last is { Succeeded: true }))
+        prober.ClusterProbeExpiry.Disable();
+        await Task.WhenAll(prober.ClusterProbes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
+        foreach (var probe in prober.ClusterProbes.Where(o => o.State.Last is { Succeeded: true }))
         {
             await probe.ProbeNowAsync(SecondTick, cancellationToken);
         }

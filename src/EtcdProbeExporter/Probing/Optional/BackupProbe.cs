@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// </summary>
 /// <param name="cluster">The cluster whose configuration has the backup patterns.</param>
 /// <param name="listFiles">Lists the files that match a pattern, like <see cref="FileGlob.Find"/>. It may block indefinitely.</param>
-internal sealed class BackupProbe(ClusterContext cluster, Func<string, IReadOnlyList<ListedFile>> listFiles) : IClusterProbe
+internal sealed class BackupProbe(ClusterContext cluster, Func<string, IReadOnlyList<ListedFile>> listFiles) : IEvidenceCollector
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ListTimeout = TimeSpan.FromSeconds(5);

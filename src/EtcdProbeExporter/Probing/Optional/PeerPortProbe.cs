@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// Performs a TLS handshake with a member's https peer URL: repeatedly while its client port is unresponsive, and once after each
 /// reconnection, which shows whether the port normally responds. The outcome is part of the <see cref="ProcessSample"/>.
 /// </summary>
-internal sealed class PeerPortProbe(ClusterContext cluster) : IClusterProbe
+internal sealed class PeerPortProbe(ClusterContext cluster) : IEvidenceCollector
 {
     /// <summary>The fraction of its timeout after which a failed request counts as timed out. Timers can fire slightly early.</summary>
     private const double TimedOutRatio = 0.9;

@@ -17,7 +17,7 @@ namespace EtcdProbeExporter.Probing;
 /// between those members.
 /// </remarks>
 /// <param name="prober">Provides the current endpoints, with their latest results and their connections.</param>
-internal sealed class FailoverProbe(OperationState state, TickPace pace, ClusterProber prober, ClusterContext cluster)
+internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterProber prober, ClusterContext cluster)
     : ScheduledProbe(state, pace, cluster.CreateErrorBoundary(ExporterComponent.Probe, $"cluster probe {state.Operation.Label()}"), cluster)
 {
     /// <summary>The lower bound of the hedge delay. A shorter delay can be a slow disk write rather than a hang.</summary>

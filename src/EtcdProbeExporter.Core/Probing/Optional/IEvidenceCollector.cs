@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// A probe that concerns the whole cluster or that an evaluation triggers, and is listed in an <see cref="OptionalProbeCatalog"/>. It
 /// implements only the methods that it needs.
 /// </summary>
-internal interface IClusterProbe
+internal interface IEvidenceCollector
 {
     /// <summary>Adds the probe's background loops.</summary>
     /// <param name="phase">The point in the interval at which the cluster is evaluated, from 0 to 1.</param>
