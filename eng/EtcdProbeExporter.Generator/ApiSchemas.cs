@@ -22,8 +22,8 @@ internal static class ApiSchemas
         ["incidents"] = (
             "Incidents: output of etcd-probe-exporter report -o json and GET /api/v1/incidents",
             typeof(IncidentsDocument),
-            HistoryJsonContext.Default.Options),
-        ["events"] = ("Timeline events: output of GET /api/v1/events", typeof(EventsDocument), HistoryJsonContext.Default.Options),
+            IncidentJsonContext.Default.Options),
+        ["events"] = ("Timeline events: output of GET /api/v1/events", typeof(EventsDocument), IncidentJsonContext.Default.Options),
     };
 
     private static readonly Dictionary<Type, string> DefinitionNames = new()

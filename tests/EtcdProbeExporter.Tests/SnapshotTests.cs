@@ -102,7 +102,7 @@ public sealed class SnapshotTests
         SimulatedEndpoint[] members = [new(1, fault, 20, 50), new(2, "", 0, 0), new(3, "", 0, 0)];
         var time = new ManualTimeProvider();
         var evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(4));
-        var history = new ClusterHistory("prod", time, _ => { });
+        var history = new IncidentRecorder("prod", time, _ => { });
         history.Start(ClusterConfiguration.Default with { Probe = new() { Interval = TimeSpan.FromSeconds(1) } }, Thresholds.Default);
         var metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions, time);
         EndpointAddress[] addresses = [.. members.Select(member => member.Snapshot(0).Address)];

@@ -98,7 +98,7 @@ internal static class ClusterMetrics
             "etcd_probe_cluster_puts_paused",
             "Whether the probes send no-op writes instead of puts (1) or not (0). "
                 + "Puts are paused while their uncompacted history exceeds a tenth of the quota. Absent unless probe.write is put.",
-            c => c.Probes.WriteMode == WriteMode.Put ? FromBoolean(c.Probes.ExcessHistory is not null) : null)
+            c => c.Probes.WriteMode == WriteMode.Put ? FromBoolean(c.Probes.ExcessRevisions is not null) : null)
         .Info(
             "etcd_probe_cluster_leader_info",
             "Always 1, labeled with the leader that a quorum of members agrees on. "

@@ -50,7 +50,7 @@ internal sealed class ClusterProber : IDisposable
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
         _historyBarrier = new StartBarrier(1, _time);
-        History = new HistoryGuard(cluster, () => _endpoints.Select(e => e.Endpoint));
+        History = new RevisionGuard(cluster, () => _endpoints.Select(e => e.Endpoint));
         Writes = new WriteGuard(cluster, () => _endpoints.Select(e => e.Endpoint.Member));
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
@@ -74,7 +74,7 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>The endpoints that are currently probed.</summary>
     public IReadOnlyList<EndpointProber> Endpoints => _endpoints;
 
-    public HistoryGuard History { get; }
+    public RevisionGuard History { get; }
 
     public WriteGuard Writes { get; }
 
@@ -132,7 +132,7 @@ internal sealed class ClusterProber : IDisposable
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? Cluster.Identity.Id : null,
             IsWritable = IsWritable([.. puts], since, [.. Writes.GetSkipReasons(tick: 1)]),
             WriteMode = Cluster.Probe.Write,
-            ExcessHistory = History.Excess,
+            ExcessRevisions = History.Excess,
         };
     }
 

@@ -32,8 +32,8 @@ internal sealed record ClusterSnapshot
     /// <summary>The configured write mode, which stays the same while puts are paused.</summary>
     public WriteMode WriteMode { get; init; } = WriteMode.Put;
 
-    /// <inheritdoc cref="HistoryGuard.Excess"/>
-    public ExcessHistory? ExcessHistory { get; init; }
+    /// <inheritdoc cref="RevisionGuard.Excess"/>
+    public ExcessRevisions? ExcessRevisions { get; init; }
 
     /// <summary>Whether there is a cluster to evaluate. False if every endpoint is known not to represent an etcd member.</summary>
     public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.RepresentsMember());

@@ -67,7 +67,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
         }
 
         var (document, error) = await ExporterClient.GetJsonAsync(
-            exporter, client, "api/v1/incidents", HistoryJson.Compact.IncidentsDocument, Timeout, cancellationToken);
+            exporter, client, "api/v1/incidents", IncidentJson.Compact.IncidentsDocument, Timeout, cancellationToken);
         return document?.Incidents is { } fetched ? Print(fetched, now, exporter) : context.Fail(error);
 
         int Print(IEnumerable<Incident> found, DateTimeOffset observedAt, Uri? link)
@@ -77,7 +77,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
             return context.WriteResult(format switch
             {
                 ReportFormat.Json => JsonSerializer.Serialize(
-                    new IncidentsDocument { Incidents = incidents }, HistoryJson.Indented.IncidentsDocument) + "\n",
+                    new IncidentsDocument { Incidents = incidents }, IncidentJson.Indented.IncidentsDocument) + "\n",
                 ReportFormat.Markdown => IncidentReportFormatter.FormatMarkdown(incidents, observedAt, link),
                 _ => IncidentReportFormatter.FormatText(incidents, observedAt, link, context.Environment.OutputWidth),
             });

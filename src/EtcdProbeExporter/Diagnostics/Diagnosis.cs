@@ -54,7 +54,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
             .Concat(MemberMetricsFindings.Evaluate(state, memory.Thresholds))
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(new CauseContext(e, state, memory, exporterFindings))))
             .Concat(exporterFindings)
-            .Concat(ProbeHistoryFinding.Evaluate(state)) // It can last for months, and the first notice becomes the headline.
+            .Concat(PausedPutsFinding.Evaluate(state)) // It can last for months, and the first notice becomes the headline.
             .ToList();
         var (ages, observed) = memory.Ages.Update(state, UnrelatedClusterFindings.Mark(state, found));
         var gate = DisruptionGate.Evaluate(memory, state, observed);

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Hosting;
 /// and history. The properties can be read from any thread, but calls to the methods must not overlap.
 /// </summary>
 internal sealed partial class ClusterRegistry(
-    ClusterContextFactory contexts, MetricsCollector metrics, HistoryStore history, CliEnvironment environment,
+    ClusterContextFactory contexts, MetricsCollector metrics, IncidentStore history, CliEnvironment environment,
     ILoggerFactory loggerFactory)
 {
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);

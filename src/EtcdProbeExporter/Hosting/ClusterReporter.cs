@@ -23,7 +23,7 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     /// <summary>Limits how long the previous configuration stays in use if the new probe interval is very long.</summary>
     private static readonly TimeSpan MaxStandbyDuration = TimeSpan.FromMinutes(2);
 
-    private readonly HistoryStore _historyStore;
+    private readonly IncidentStore _incidentStore;
     private readonly ClusterInstruments _instruments;
     private readonly ClusterMetricsService _service;
     private readonly Lock _lock = new(); // A successor takes its own lock before its predecessor's.
@@ -35,15 +35,15 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     private bool _isDisposed;
     private ClusterState? _initialState; // The state before the first probe, in which everything is unknown.
     private volatile ClusterReporter? _predecessor; // Null unless this instance is on standby.
-    private volatile ClusterHistory? _history; // Null while this instance is on standby.
+    private volatile IncidentRecorder? _history; // Null while this instance is on standby.
     private volatile ClusterReport? _latest;
 
     /// <param name="predecessor">The instance that monitors this cluster with the previous configuration, if any.</param>
-    public ClusterReporter(ClusterContext context, MetricsCollector metrics, HistoryStore history, ClusterReporter? predecessor = null)
+    public ClusterReporter(ClusterContext context, MetricsCollector metrics, IncidentStore history, ClusterReporter? predecessor = null)
     {
         Context = context;
         Liveness = new ClusterLiveness(context.Probe);
-        _historyStore = history;
+        _incidentStore = history;
         _predecessor = predecessor;
         _standbyStartedAt = predecessor?._predecessor is not null ? predecessor._standbyStartedAt : context.Time.GetTimestamp();
         _wasPredecessorReady = predecessor?.IsReady == true;
@@ -226,7 +226,7 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     {
         try
         {
-            var history = _history ??= _historyStore.StartCluster(Context.Configuration);
+            var history = _history ??= _incidentStore.StartCluster(Context.Configuration);
             var report = history.Update(state);
             FeatureMetrics.Publish(_instruments, report);
             return report;

@@ -106,7 +106,7 @@ internal static partial class ExporterHost
         }
 
         await app.WaitForShutdownAsync(cancellationToken);
-        app.Services.GetRequiredService<HistoryStore>().Stop();
+        app.Services.GetRequiredService<IncidentStore>().Stop();
         return ExitCode.Success;
     }
 

@@ -23,7 +23,7 @@ internal static class FeatureStartup
 
     public static WebApplication UseIncidents(this WebApplication app)
     {
-        var history = app.Services.GetRequiredService<HistoryStore>();
+        var history = app.Services.GetRequiredService<IncidentStore>();
         IncidentMetrics.ObserveJournal(app.Services.GetRequiredService<MetricsCollector>(), history);
         history.AddEvent(EventKind.Exporter, $"the exporter started, version {BuildInformation.Current.Version}");
         return app;

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Hosting;
 
 /// <summary>Publishes the result of a configuration reload to the metrics, the findings, the timeline and the log output.</summary>
 internal sealed partial class ReloadReporter(
-    MetricsCollector metrics, ExporterFindings findings, HistoryStore history, ILoggerFactory loggerFactory)
+    MetricsCollector metrics, ExporterFindings findings, IncidentStore history, ILoggerFactory loggerFactory)
 {
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
 

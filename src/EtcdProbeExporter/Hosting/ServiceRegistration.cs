@@ -23,7 +23,7 @@ internal static class ServiceRegistration
             services.AddSingleton(provider => OpenJournal(provider, journal));
         }
 
-        return services.AddSingleton<ExporterFindings>().AddSingleton<HistoryStore>();
+        return services.AddSingleton<ExporterFindings>().AddSingleton<IncidentStore>();
     }
 
     public static IServiceCollection AddDiskProbe(this IServiceCollection services, DiskConfiguration disk) =>

@@ -21,7 +21,7 @@ internal static class IncidentMetrics
             ["cause", Label.Endpoint, "member_name"],
             incident => incident?.Cause is { } cause ? [GetCauseLabel(cause), cause.Endpoint ?? "", cause.Member] : null);
 
-    private static readonly MetricTable<HistoryStore> Journal = new MetricTable<HistoryStore>()
+    private static readonly MetricTable<IncidentStore> Journal = new MetricTable<IncidentStore>()
         .Gauge(
             "etcd_probe_exporter_journal_pending_lines",
             "Number of journal lines buffered in memory and not yet written. "
@@ -30,7 +30,7 @@ internal static class IncidentMetrics
 
     public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Journal.Definitions];
 
-    public static void ObserveJournal(MetricsCollector metrics, HistoryStore history) => metrics.Observe(Journal, () => history);
+    public static void ObserveJournal(MetricsCollector metrics, IncidentStore history) => metrics.Observe(Journal, () => history);
 
     public static void Update(FeatureSeries series, ClusterReport report) => series.UpdateCluster(Cluster, report.Incident);
 

@@ -23,14 +23,14 @@ internal sealed record JournalLine
     public string? Writer { get; init; }
 
     /// <summary>Serializes the line as UTF-8, including the trailing newline.</summary>
-    public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Stored.JournalLine), (byte)'\n'];
+    public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, IncidentJson.Stored.JournalLine), (byte)'\n'];
 
     /// <summary>Parses a line, or returns null if it is incomplete, for example because the writer was killed while writing it.</summary>
     public static JournalLine? Parse(string line)
     {
         try
         {
-            return JsonSerializer.Deserialize(line, HistoryJson.Stored.JournalLine);
+            return JsonSerializer.Deserialize(line, IncidentJson.Stored.JournalLine);
         }
         catch (JsonException)
         {

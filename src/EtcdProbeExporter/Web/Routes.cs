@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Web;
 /// <summary>Maps each HTTP route to its handler, and provides the error handling that all routes share.</summary>
 /// <param name="web">The web settings: the metrics path, the external URL and whether reloading over HTTP is enabled.</param>
 internal sealed class Routes(
-    WebConfiguration web, IExporterStatus exporter, HistoryStore history, MetricsEndpoint metrics, InternalErrorReporter errors)
+    WebConfiguration web, IExporterStatus exporter, IncidentStore history, MetricsEndpoint metrics, InternalErrorReporter errors)
 {
     private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath) { Shard = exporter.Shard };
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
@@ -24,7 +24,7 @@ internal sealed class Routes(
         metrics.Map(app, web.TelemetryPath);
         MapRead("/", HandleStatusPageAsync);
         MapRead("/api/v1/status", HandleStatusAsync);
-        var historyEndpoints = new HistoryEndpoints(history, exporter, _guard);
+        var historyEndpoints = new IncidentEndpoints(history, exporter, _guard);
         MapRead("/api/v1/incidents", historyEndpoints.HandleIncidentsAsync);
         MapRead("/api/v1/events", historyEndpoints.HandleEventsAsync);
         MapRead("/api/v1/health", historyEndpoints.HandleHealthAsync);

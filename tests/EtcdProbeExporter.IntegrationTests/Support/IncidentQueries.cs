@@ -34,7 +34,7 @@ internal static class IncidentQueries
     {
         using var response = await exporter.GetAsync("/api/v1/incidents");
         return JsonSerializer.Deserialize(
-            await response.Content.ReadAsByteArrayAsync(), HistoryJson.Compact.IncidentsDocument)!.Incidents;
+            await response.Content.ReadAsByteArrayAsync(), IncidentJson.Compact.IncidentsDocument)!.Incidents;
     }
 
     public static async Task<Incident?> GetLatestAsync(ExporterProcess exporter)

@@ -29,7 +29,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
         nameof(LongTermAlertingTests), nameof(SlowDiskTests), nameof(PersistentSlowDiskTests), nameof(MemberMetricsTests),
         nameof(SecuredClusterTests), nameof(AlarmTests), nameof(LivenessTests), nameof(RunbookMemberTests), nameof(SecretRotationTests),
         nameof(StarvedWatchTests), nameof(CorruptionTests), nameof(MembershipTests), nameof(UpgradeTests), nameof(ProxyOutageTests),
-        nameof(ChartTests), nameof(HistoryTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(WatchTests),
+        nameof(ChartTests), nameof(IncidentTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(WatchTests),
         nameof(RunbookCommandTests), nameof(DiscoveryTests), nameof(ContainerTests), nameof(CheckTests),
     ];
 

@@ -20,7 +20,7 @@ internal sealed class InputReplay : TimeProvider
     private readonly ClusterContext _cluster;
     private readonly MemberMetricsSampler _sampler;
     private readonly ClusterEvaluator _evaluator;
-    private readonly ClusterHistory _history;
+    private readonly IncidentRecorder _history;
     private readonly Dictionary<(string? Endpoint, ProbeOperation Operation), OperationHistory> _operations = [];
     private readonly List<(EndpointSnapshot Endpoint, int Index)> _pendingFetches = [];
     private Instant _now = InputRecording.Start;
@@ -35,7 +35,7 @@ internal sealed class InputReplay : TimeProvider
             .Create(configuration, configuration.Probe).Context!;
         _sampler = new MemberMetricsSampler(_cluster);
         _evaluator = new ClusterEvaluator(timing.ClaimRetention, timing.GracePeriod, timing.Raft);
-        _history = new ClusterHistory(configuration.Name, this, write: _ => { });
+        _history = new IncidentRecorder(configuration.Name, this, write: _ => { });
         _history.Start(configuration, Thresholds.Default);
     }
 

@@ -13,7 +13,7 @@ public sealed class ReportFromJournalTests : IDisposable
     [Fact]
     public async Task Open_incident_is_reported_as_of_the_last_journal_entry()
     {
-        var states = new HistoryRecorder();
+        var states = new TestIncidentRecorder();
         states.Record(TestClusters.Healthy());
         states.Record(TestClusters.HungLeader(), 20);
         var file = new RotatingFile(_file, 1 << 20);

@@ -161,10 +161,10 @@ public sealed class DisruptionGateTests
     [InlineData(1, false)]
     public void Disk_stall_is_remembered_across_a_reload_only_at_the_same_address(int moved, bool isRemembered)
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.RecordResampled(CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), 10);
 
-        recorder.History.Start(HistoryRecorder.MoveEndpoints(moved), Thresholds.Default);
+        recorder.History.Start(TestIncidentRecorder.MoveEndpoints(moved), Thresholds.Default);
         recorder.Record(DiagnosisSequence.At(CreateCluster(Member.Down, Member.Healthy, Member.Healthy), 120));
 
         (recorder.LatestReport!.Diagnosis.FirstStep!.Cause == EndpointCauses.DownAfterDiskStall).Should().Be(isRemembered);
@@ -372,13 +372,13 @@ public sealed class DisruptionGateTests
 
     [Fact]
     public void Expired_peer_certificates_come_first_when_the_cluster_has_no_leader() =>
-        Diagnosis.Diagnose(WithExpiredPeerCertificates(HistoryRecorder.CreateCluster(leader: 0))).FirstStep!.Target.Should()
+        Diagnosis.Diagnose(WithExpiredPeerCertificates(TestIncidentRecorder.CreateCluster(leader: 0))).FirstStep!.Target.Should()
             .Be(RemediationTarget.PeerCertificate);
 
     [Fact]
     public void Cluster_without_a_leader_does_not_blame_the_network()
     {
-        var step = Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 0)).FirstStep!;
+        var step = Diagnosis.Diagnose(TestIncidentRecorder.CreateCluster(leader: 0)).FirstStep!;
 
         (step.Cause.Name, step.Action).Should().Be(("nobody_leads", RemediationAction.Investigate));
         step.Text.Should().StartWith("Cause not determined.");

@@ -99,7 +99,7 @@ public sealed class FirstStepTests
     [Fact]
     public void Incident_records_the_first_step_of_its_cause()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.RecordResampled(TestClusters.HungLeader(), 10);
 
@@ -111,7 +111,7 @@ public sealed class FirstStepTests
     [Fact]
     public void Incident_drops_a_stop_that_is_no_longer_advised()
     {
-        var (recorder, hung) = (new HistoryRecorder(), TestClusters.HungLeader());
+        var (recorder, hung) = (new TestIncidentRecorder(), TestClusters.HungLeader());
         recorder.RecordResampled(hung, 10);
 
         var unclear = hung with { Endpoints = [hung.Endpoints[0] with { Stall = StallLocation.Undetermined }, .. hung.Endpoints.Skip(1)] };
@@ -127,7 +127,7 @@ public sealed class FirstStepTests
     [Fact]
     public void Impact_omits_a_count_of_zero_failed_writes_if_an_endpoint_failed()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.HungLeader(), 10);
 
         IncidentReportFormatter.FormatImpact(recorder.LatestIncident).Should().Mention("through m1", "failed")

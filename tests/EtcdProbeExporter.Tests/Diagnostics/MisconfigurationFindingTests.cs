@@ -83,7 +83,7 @@ public sealed class MisconfigurationFindingTests
     [Fact]
     public void Incident_after_a_revoked_role_makes_no_claim_about_other_clients()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.RecordResampled(Denied(leader: 1), 10);
 

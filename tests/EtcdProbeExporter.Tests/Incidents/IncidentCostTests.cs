@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Incidents;
 /// <summary>Tests the measured impact of an incident and how the headline reports it.</summary>
 public sealed class IncidentCostTests
 {
-    private readonly HistoryRecorder _recorder = new();
+    private readonly TestIncidentRecorder _recorder = new();
 
     /// <summary>The outage is shorter than one interval plus one timeout, so the cluster is never marked not writable.</summary>
     [Theory]
@@ -16,7 +16,7 @@ public sealed class IncidentCostTests
     public void Short_write_outage_is_not_reported_as_a_writable_cluster(int failedAfter, params string[] facts)
     {
         _recorder.Record(TestClusters.Healthy());
-        _recorder.Record(MarkWritable(HistoryRecorder.CreateCluster(leader: 0, 1, 2), failedAfter), 4);
+        _recorder.Record(MarkWritable(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), failedAfter), 4);
         _recorder.LatestIncident.Sentence.Should().NotContain(Phrases.StillWritable);
 
         _recorder.Record(TestClusters.Healthy(), 11);
@@ -36,7 +36,7 @@ public sealed class IncidentCostTests
         _recorder.ReportPut(5, FailureReason.Timeout);
         _recorder.Record(TestClusters.Healthy(), healthySeconds);
 
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1));
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 2, 1));
 
         _recorder.LatestIncident.Cost.WritesFailed.Should().Be(failed);
     }

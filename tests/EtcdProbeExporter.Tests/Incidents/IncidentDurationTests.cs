@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Tests.Incidents;
 /// <summary>Tests that the durations of an incident agree with each other and claim no more than the exporter observed.</summary>
 public sealed class IncidentDurationTests
 {
-    private readonly HistoryRecorder _recorder = new();
+    private readonly TestIncidentRecorder _recorder = new();
 
     [Theory]
     [InlineData(5)] // The incident is still in its recovery period.
@@ -48,5 +48,5 @@ public sealed class IncidentDurationTests
 
     [Fact]
     public void Check_gives_no_duration_for_a_fault_that_it_saw_for_less_than_a_second() =>
-        TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 2, 1)).Headline.Should().Contain("Writes through m1 have failed.");
+        TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 2, 1)).Headline.Should().Contain("Writes through m1 have failed.");
 }

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Tests.Incidents;
 /// <summary>Tests the cause, faults, impact and end of an incident.</summary>
 public sealed class IncidentTests
 {
-    private readonly HistoryRecorder _recorder = new();
+    private readonly TestIncidentRecorder _recorder = new();
 
     [Fact]
     public void Hung_leader_is_one_incident_with_its_disk_as_the_cause()
@@ -75,10 +75,10 @@ public sealed class IncidentTests
     public void Root_cause_is_updated_when_the_first_fault_turns_out_to_be_a_consequence()
     {
         _recorder.Record(TestClusters.Healthy());
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0), 2);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0), 2);
         _recorder.LatestIncident.Cause.Alert.Should().Be("EtcdNoLeader", "no other fault is known yet");
 
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1), 5);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 2, 1), 5);
 
         (_recorder.LatestIncident.Cause.Endpoint, _recorder.LatestIncident.Cause.State).Should().Be(("m1:2379", "unreachable"));
         _recorder.History.Events.Where(e => e.Kind == EventKind.Leader).Select(e => (e.Before, e.After)).Should()
@@ -89,8 +89,8 @@ public sealed class IncidentTests
     public void Two_members_down_reports_failed_writes_on_all_endpoints()
     {
         _recorder.Record(TestClusters.Healthy());
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 4);
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 4);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 10);
 
         _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1", EndpointCauses.Down))
             .And.Mention("m2", Phrases.SameProblem, Phrases.HaveFailed, Phrases.OnAllEndpoints);
@@ -107,8 +107,8 @@ public sealed class IncidentTests
     internal void Second_failed_member_is_not_the_root_cause_when_its_write_waited_for_the_failed_leader(FailureReason reason)
     {
         _recorder.Record(TestClusters.Healthy());
-        var down = HistoryRecorder.CreateCluster(leader: 0, 1, 2);
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1));
+        var down = TestIncidentRecorder.CreateCluster(leader: 0, 1, 2);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1));
         _recorder.Record(down with
         {
             Endpoints = [.. down.Endpoints.Select((e, i) => i != 1 ? e : e with { Probes = WithDelayedPutFailure(e.Probes) })],
@@ -131,7 +131,7 @@ public sealed class IncidentTests
         for (var i = 0; i < 4; i++)
         {
             _recorder.Record(TestClusters.Healthy(), 5);
-            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+            _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 5);
         }
 
         _recorder.History.Incidents.Should().HaveCount(1);
@@ -142,13 +142,13 @@ public sealed class IncidentTests
     [Fact]
     public void Fault_whose_alert_changes_is_recorded_once()
     {
-        var endpoints = HistoryRecorder.CreateCluster(leader: 0).Endpoints.Take(1)
-            .Concat(HistoryRecorder.CreateCluster(leader: 2).Endpoints.Skip(1));
+        var endpoints = TestIncidentRecorder.CreateCluster(leader: 0).Endpoints.Take(1)
+            .Concat(TestIncidentRecorder.CreateCluster(leader: 2).Endpoints.Skip(1));
         _recorder.Record(TestClusters.Healthy());
         _recorder.Record(TestClusters.CreateState([.. endpoints.Select(e => e.Probes)]), 3);
         _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Alert.Should().Be("EtcdEndpointDown");
 
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0), 3);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0), 3);
 
         _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
     }
@@ -157,7 +157,7 @@ public sealed class IncidentTests
     public void Members_with_the_same_name_are_identified_by_their_endpoints()
     {
         _recorder.Record(WithDefaultNames(TestClusters.Healthy()));
-        _recorder.Record(WithDefaultNames(HistoryRecorder.CreateCluster(leader: 3, 1)), 3);
+        _recorder.Record(WithDefaultNames(TestIncidentRecorder.CreateCluster(leader: 3, 1)), 3);
 
         _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1:2379", EndpointCauses.Down)).And.Mention("through m1:2379");
         _recorder.LatestIncident.Faults.Should().Contain(f => f.Alert == "EtcdFaultToleranceExhausted" && f.Text.Mentions("m1:2379"));
@@ -176,16 +176,16 @@ public sealed class IncidentTests
         for (var i = 0; i < 300; i++)
         {
             _recorder.Record(TestClusters.Healthy(), i % 10 == 0 ? 12 : 1);
-            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
+            _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1));
         }
 
-        _recorder.History.Events.Should().HaveCount(ClusterHistory.MaxEvents);
-        _recorder.History.Incidents.Should().HaveCount(ClusterHistory.MaxIncidents + 1, "the open incident is kept in addition");
+        _recorder.History.Events.Should().HaveCount(IncidentRecorder.MaxEvents);
+        _recorder.History.Incidents.Should().HaveCount(IncidentRecorder.MaxIncidents + 1, "the open incident is kept in addition");
 
         _recorder.Record(TestClusters.Healthy(), 12);
         for (var i = 0; i < 100; i++)
         {
-            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
+            _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1));
             _recorder.Record(TestClusters.Healthy());
         }
 
@@ -196,7 +196,7 @@ public sealed class IncidentTests
     [Fact]
     public void Removing_a_failed_member_keeps_its_name_and_closes_the_incident()
     {
-        var down = HistoryRecorder.CreateCluster(leader: 3, 1);
+        var down = TestIncidentRecorder.CreateCluster(leader: 3, 1);
         IReadOnlyList<ClusterMember> others = [.. TestMembers.MemberList(3).Skip(1)];
         var removed = down with { View = down.View with { MemberList = others } };
         _recorder.Record(TestClusters.Healthy());
@@ -206,7 +206,7 @@ public sealed class IncidentTests
         _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1", EndpointCauses.Removed));
         _recorder.LatestIncident.Cause.Member.Should().Be("m1");
 
-        var remaining = HistoryRecorder.CreateCluster(leader: 3);
+        var remaining = TestIncidentRecorder.CreateCluster(leader: 3);
         _recorder.Record(
             remaining with { Endpoints = [.. remaining.Endpoints.Skip(1)], View = remaining.View with { MemberList = others } }, 12);
         _recorder.LatestIncident.EndedBy.Should().Mention("m1", "removed");
@@ -219,9 +219,9 @@ public sealed class IncidentTests
         _recorder.ReportPut(1.5);
         _recorder.ReportPut(0.4);
         _recorder.ReportPut(5, FailureReason.Timeout);
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 10);
         _recorder.ReportPut(0.7);
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2));
 
         var (cost, first) = (_recorder.LatestIncident.Cost, _recorder.LatestIncident.Faults[0]);
         (cost.WritesFailed, cost.SlowestWriteSeconds, cost.NotWritableSeconds).Should().Be(
@@ -234,10 +234,10 @@ public sealed class IncidentTests
     public void Exporter_pause_is_excluded_from_the_cost()
     {
         _recorder.Record(TestClusters.Healthy());
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 2);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 2);
         var before = _recorder.LatestIncident.Cost.Endpoints.Single().NotWritableSeconds;
 
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), intervalSeconds: 40);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), intervalSeconds: 40);
 
         _recorder.LatestIncident.Cost.Endpoints.Single().NotWritableSeconds.Should().Be(before);
         _recorder.History.Events.Should().Contain(e => e.Kind == EventKind.Exporter && e.Text.Mentions("paused", "40 s"));
@@ -247,15 +247,15 @@ public sealed class IncidentTests
     [Fact]
     public void Rolling_restart_reports_only_the_member_that_stays_down()
     {
-        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
         recorder.Record(TestClusters.Healthy());
         foreach (var member in new[] { 1, 2 })
         {
-            recorder.Record(HistoryRecorder.CreateCluster(leader: 3, member), 4);
+            recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, member), 4);
             recorder.Record(TestClusters.Healthy(), 5);
         }
 
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 1, 3), 10);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 10);
 
         recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m3", EndpointCauses.Down))
             .And.Mention("through m3", Phrases.HaveFailed, "9 s", Phrases.StillWritable).And.NotContainAny("m1", "m2");
@@ -267,11 +267,11 @@ public sealed class IncidentTests
     [Fact]
     public void Recovered_member_is_described_in_the_past_tense()
     {
-        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
         recorder.Record(TestClusters.Healthy());
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 3);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 2), 4);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 5);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1, 2), 3);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 2), 4);
 
         recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m2", EndpointCauses.Down))
             .And.Mention("through m2", Phrases.HaveFailed, Resolved("m1", EndpointCauses.Down), "7 s", Phrases.Recovered);
@@ -282,12 +282,12 @@ public sealed class IncidentTests
     [InlineData(true)]
     public void Failed_endpoint_that_is_no_longer_probed_is_not_reported_as_recovered(bool byReload)
     {
-        var (recorder, down) = (new HistoryRecorder { UsesFreshResults = true }, HistoryRecorder.CreateCluster(leader: 3, 1, 2));
+        var (recorder, down) = (new TestIncidentRecorder { UsesFreshResults = true }, TestIncidentRecorder.CreateCluster(leader: 3, 1, 2));
         recorder.Record(TestClusters.Healthy());
         recorder.Record(down, 3);
         if (byReload)
         {
-            recorder.History.Start(HistoryRecorder.Configuration with { Probe = new() }, Thresholds.Default);
+            recorder.History.Start(TestIncidentRecorder.Configuration with { Probe = new() }, Thresholds.Default);
         }
 
         recorder.Record(TestClusters.CreateState([.. down.Probes.Endpoints.Skip(1)]), 2);
@@ -302,17 +302,17 @@ public sealed class IncidentTests
     [InlineData(3)]
     public void Member_that_returns_without_a_leader_is_no_longer_reported_as_down(int healthySeconds)
     {
-        var (recorder, down) = (new HistoryRecorder { UsesFreshResults = true }, HistoryRecorder.CreateCluster(leader: 3, 1));
+        var (recorder, down) = (new TestIncidentRecorder { UsesFreshResults = true }, TestIncidentRecorder.CreateCluster(leader: 3, 1));
         recorder.Record(TestClusters.Healthy());
         recorder.Record(down, 5);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3), healthySeconds);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3), healthySeconds);
 
         recorder.Record(
-            TestClusters.CreateState([HistoryRecorder.CreateCluster(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
+            TestClusters.CreateState([TestIncidentRecorder.CreateCluster(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
         recorder.LatestIncident.Sentence.Should().Contain(Ongoing("m1", EndpointCauses.Leaderless))
             .And.NotContain(EndpointCauses.Down.PresentTense);
 
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3), 11);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3), 11);
         recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain(Resolved("m1", EndpointCauses.Down));
     }
 
@@ -320,11 +320,11 @@ public sealed class IncidentTests
     [Fact]
     public void Fault_that_outlasts_the_original_faults_becomes_a_separate_incident()
     {
-        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
         recorder.Record(TestClusters.Healthy());
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 40);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 5);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 2), 20);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 40);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1, 2), 5);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 2), 20);
 
         recorder.History.Incidents.Select(i => (i.Cause.Endpoint, i.Ended is null, Math.Round(i.DurationSeconds))).Should()
             .Equal(("m1:2379", false, 45), ("m2:2379", true, 24));
@@ -335,7 +335,7 @@ public sealed class IncidentTests
     [Fact]
     public void Election_that_ends_before_its_stall_is_detected_belongs_to_the_same_incident()
     {
-        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
         recorder.Record(TestClusters.Healthy(), 10);
         recorder.Record(TestClusters.CreateState(
             [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1)),
@@ -352,11 +352,11 @@ public sealed class IncidentTests
     [InlineData(-2, "back")]
     public void System_clock_jump_does_not_change_the_duration(int hours, string direction)
     {
-        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        var recorder = new TestIncidentRecorder { UsesFreshResults = true };
         recorder.Record(TestClusters.Healthy());
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 5);
         recorder.AdvanceWallClock(TimeSpan.FromHours(hours));
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 5);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1, 2), 5);
 
         recorder.LatestIncident.DurationSeconds.Should().BeApproximately(9, 0.1);
         recorder.LatestIncident.Began.Should().BeCloseTo(TestClusters.Now.AddHours(hours), TimeSpan.FromSeconds(10));
@@ -368,7 +368,7 @@ public sealed class IncidentTests
     public void Incident_begins_at_the_earliest_symptom_and_is_timed_by_the_monotonic_clock()
     {
         _recorder.Record(TestClusters.Healthy());
-        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 3), 10);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 2, 3), 10);
         _recorder.LatestIncident.Began.Should().BeAfter(TestClusters.Now.AddSeconds(-1));
 
         _recorder.Record(TestClusters.HungLeader(), 10);

@@ -43,11 +43,11 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Open_incident_continues_after_a_restart()
     {
-        var first = new HistoryRecorder();
+        var first = new TestIncidentRecorder();
         first.Record(TestClusters.Healthy());
         first.Record(TestClusters.HungLeader(), 20);
 
-        var second = new HistoryRecorder(ReadContent(first));
+        var second = new TestIncidentRecorder(ReadContent(first));
         second.AdvanceWallClock(TimeSpan.FromSeconds(60));
         second.Record(TestClusters.HungLeader(), 5);
 
@@ -61,11 +61,11 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Incident_that_cleared_during_exporter_downtime_is_closed_with_that_reason()
     {
-        var first = new HistoryRecorder();
+        var first = new TestIncidentRecorder();
         first.Record(TestClusters.Healthy());
         first.Record(TestClusters.HungLeader(), 20);
 
-        var second = new HistoryRecorder(ReadContent(first));
+        var second = new TestIncidentRecorder(ReadContent(first));
         second.AdvanceWallClock(TimeSpan.FromSeconds(60));
         second.Record(TestClusters.Healthy(), 10);
         second.LatestIncident.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
@@ -187,7 +187,7 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Long_incident_is_rewritten_at_increasing_intervals()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.Record(TestClusters.HungLeader(), 3600);
 
@@ -198,7 +198,7 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public async Task Recent_incidents_survive_repeated_rotation()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         for (var i = 0; i < 3; i++)
         {
             recorder.AdvanceWallClock(TimeSpan.FromMinutes(5));
@@ -235,11 +235,11 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Count_of_dropped_timeline_events_survives_a_restart()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         for (var i = 0; i < 100; i++)
         {
-            recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
+            recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1));
             recorder.Record(TestClusters.Healthy());
         }
 
@@ -262,7 +262,7 @@ public sealed class JournalTests : IDisposable
         var directory = Path.Combine(_directory, "log");
         var path = Path.Combine(directory, "journal");
         Directory.CreateDirectory(directory);
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.Record(TestClusters.HungLeader(), 20);
         recorder.Record(TestClusters.Healthy(), 60);
@@ -364,7 +364,7 @@ public sealed class JournalTests : IDisposable
         TimeProvider.System,
         NullLogger.Instance);
 
-    private static JournalContent ReadContent(HistoryRecorder recorder) =>
+    private static JournalContent ReadContent(TestIncidentRecorder recorder) =>
         JournalContent.Parse(recorder.Lines.Select(line => Encoding.UTF8.GetString(line.ToBytes())));
 
     private static JournalLine CreateLine(string text) => new()

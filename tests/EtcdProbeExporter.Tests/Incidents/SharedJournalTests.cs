@@ -148,9 +148,9 @@ public sealed class SharedJournalTests : IDisposable
         var configuration = new JournalConfiguration { File = JournalPath, MaxSize = 200_000 };
         var journal = Journal.Open(configuration, writer, TestDependencies.CreateErrorReporter(), TimeProvider.System, NullLogger.Instance)
             .Journal!;
-        var history = new HistoryStore(_time, journal);
+        var history = new IncidentStore(_time, journal);
         history.AddEvent(EventKind.Exporter, "the exporter started");
-        var clusterHistory = history.StartCluster(HistoryRecorder.Configuration with { Name = cluster });
+        var clusterHistory = history.StartCluster(TestIncidentRecorder.Configuration with { Name = cluster });
         history.RetainClusters([cluster]);
         return new Exporter(journal, history, clusterHistory, JournalPath);
     }
@@ -165,7 +165,7 @@ public sealed class SharedJournalTests : IDisposable
         }
     }
 
-    private sealed record Exporter(Journal Journal, HistoryStore History, ClusterHistory Cluster, string Path) : IAsyncDisposable
+    private sealed record Exporter(Journal Journal, IncidentStore History, IncidentRecorder Cluster, string Path) : IAsyncDisposable
     {
         /// <summary>Waits for a marker line, because a line that is being serialized does not count as pending.</summary>
         public Task FlushAsync()

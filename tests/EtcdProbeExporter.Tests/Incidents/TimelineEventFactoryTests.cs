@@ -40,13 +40,13 @@ public sealed class TimelineEventFactoryTests
     [Fact]
     public void State_change_event_uses_the_finding_and_recovery_event_has_no_duration()
     {
-        var unhealthy = WithStateEnteredAt(HistoryRecorder.CreateCluster(leader: 2, 1), 0);
+        var unhealthy = WithStateEnteredAt(TestIncidentRecorder.CreateCluster(leader: 2, 1), 0);
         var finding = Diagnosis.Diagnose(unhealthy).FindFault(unhealthy.Endpoints[0])!;
 
         finding.Cause.Should().Be(EndpointCauses.Down);
-        SingleEvent(WithStateEnteredAt(HistoryRecorder.CreateCluster(leader: 2), 0), unhealthy).Should()
+        SingleEvent(WithStateEnteredAt(TestIncidentRecorder.CreateCluster(leader: 2), 0), unhealthy).Should()
             .Be($"State m1:2379 healthy>unreachable: {finding.Text}");
-        SingleEvent(unhealthy, WithStateEnteredAt(HistoryRecorder.CreateCluster(leader: 2), 12)).Should()
+        SingleEvent(unhealthy, WithStateEnteredAt(TestIncidentRecorder.CreateCluster(leader: 2), 12)).Should()
             .Mention("State m1:2379 unreachable>healthy:", "m1", "healthy").And.NotContain("12 s");
     }
 
@@ -84,7 +84,7 @@ public sealed class TimelineEventFactoryTests
 
         FormatEvents(starting, Healthy).Should().BeEmpty("the endpoint is healthy from its first probe");
         TimelineEventFactory.FromInitialState(Diagnosis.Diagnose(starting)).Should().BeEmpty();
-        TimelineEventFactory.FromInitialState(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 2, 1))).Should().ContainSingle()
+        TimelineEventFactory.FromInitialState(Diagnosis.Diagnose(TestIncidentRecorder.CreateCluster(leader: 2, 1))).Should().ContainSingle()
             .Which.After.Should().Be("unreachable");
     }
 
@@ -102,7 +102,7 @@ public sealed class TimelineEventFactoryTests
     [Fact]
     public void Leader_change_leader_loss_and_term_increase_produce_events()
     {
-        var (first, second) = (HistoryRecorder.CreateCluster(leader: 1), HistoryRecorder.CreateCluster(leader: 2));
+        var (first, second) = (TestIncidentRecorder.CreateCluster(leader: 1), TestIncidentRecorder.CreateCluster(leader: 2));
         var leaderless = first with { View = first.View with { Leader = null, HasLeader = false } };
         var nameless = second with { View = second.View with { Leader = new LeaderClaim(0xab, "", "", 7) } };
 
@@ -121,7 +121,7 @@ public sealed class TimelineEventFactoryTests
     [Fact]
     public void Leader_of_an_older_term_is_not_reported_as_the_leader_of_the_new_term()
     {
-        var before = HistoryRecorder.CreateCluster(leader: 1);
+        var before = TestIncidentRecorder.CreateCluster(leader: 1);
         var electing = before with { View = before.View with { Leader = before.View.Leader! with { Term = 1 } } };
 
         SingleEvent(before, electing, StateChanges.None with { Leadership = LeadershipChanges.None with { TermIncreased = true } })

@@ -62,10 +62,10 @@ public sealed class UnmarkedCauseTests
     [InlineData(5, 60, "unreachable", "the member was only briefly unresponsive before it exited")]
     public void Longest_of_equally_specific_states_is_kept(int unresponsiveSeconds, int unreachableSeconds, string state, string because)
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.Record(CreateUnresponsiveCluster(), unresponsiveSeconds);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1), unreachableSeconds);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 2, 1), unreachableSeconds);
         recorder.Record(TestClusters.Healthy());
 
         recorder.LatestIncident.Cause.State.Should().Be(state, because);

@@ -16,7 +16,7 @@ public sealed class WorstMemberMetricsTests
     [Fact]
     public void Incident_keeps_the_highest_value_of_each_measurement()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
 
         recorder.Record(Stalled(m => m with { WalFsync = Disk(8), PeerRoundTrips = [Link(3, 0.2), Link(9, 2)], OpenFiles = 900 }));
         recorder.Record(Stalled(m => m with
@@ -50,7 +50,7 @@ public sealed class WorstMemberMetricsTests
     [Fact]
     public void Sample_from_before_the_incident_is_ignored()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
 
         recorder.Record(Stalled(m => m with { SampledAt = m.SampledAt - TimeSpan.FromSeconds(30) }));
 
@@ -60,7 +60,7 @@ public sealed class WorstMemberMetricsTests
     [Fact]
     public void Slow_fsync_that_completes_as_the_incident_ends_is_counted()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(Stalled(m => m), 5);
         recorder.Record(Cluster(), 6);
 
@@ -76,9 +76,9 @@ public sealed class WorstMemberMetricsTests
     [InlineData(false, 0.02)]
     public void Values_survive_a_restart_and_grow_only_if_the_incident_continues(bool continues, double expectedCores)
     {
-        var first = new HistoryRecorder();
+        var first = new TestIncidentRecorder();
         first.Record(Stalled(m => m with { WalFsync = Disk(8) }), 20);
-        var second = new HistoryRecorder(ReadJournal(first));
+        var second = new TestIncidentRecorder(ReadJournal(first));
         second.AdvanceWallClock(TimeSpan.FromMinutes(5));
 
         second.Record(continues ? Stalled(m => m with { CpuCores = 3 }) : Cluster((_, m) => m with { CpuCores = 3 }), 20);
@@ -90,7 +90,7 @@ public sealed class WorstMemberMetricsTests
     [Fact]
     public void Changing_values_cause_no_additional_journal_writes()
     {
-        var (steady, growing) = (new HistoryRecorder(), new HistoryRecorder());
+        var (steady, growing) = (new TestIncidentRecorder(), new TestIncidentRecorder());
 
         foreach (var second in Enumerable.Range(1, 60))
         {
@@ -113,7 +113,7 @@ public sealed class WorstMemberMetricsTests
     [Fact]
     public void Every_report_format_and_the_page_show_the_values()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(Stalled(m => m with { WalFsync = Disk(8), PeerRoundTrips = [Link(3, 0.2)] }));
         recorder.Record(Cluster(), 20);
         var incidents = recorder.History.Incidents;
@@ -128,7 +128,7 @@ public sealed class WorstMemberMetricsTests
             """).And.Mention("only", "completes");
         IncidentReportFormatter.FormatMarkdown(incidents, TestClusters.Now, null).Should()
             .Contain("|  | m1 | m2 | m3 |\n|---|---|---|---|\n| WAL fsync p99 | 8.00 s !! | 2.0 ms | 2.0 ms |\n");
-        JsonSerializer.Serialize(new IncidentsDocument { Incidents = incidents }, HistoryJson.Compact.IncidentsDocument).Should()
+        JsonSerializer.Serialize(new IncidentsDocument { Incidents = incidents }, IncidentJson.Compact.IncidentsDocument).Should()
             .Contain("\"member_metrics\":[{\"endpoint\":\"m1:2379\",\"member\":\"m1\",\"wal_fsync_p99_seconds\":8,");
         page.Should().Contain("<td class=\"critical\">8.00 s !!</td>");
         HtmlInspector.EnsureWellFormed(page);
@@ -140,7 +140,7 @@ public sealed class WorstMemberMetricsTests
         const string Members = """
             "member_metrics":[null,{"endpoint":null,"member":"![a](b)\\|<i>\u001b","wal_fsync_p99_seconds":1e300}],"timeline"
             """;
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.HungLeader());
         var line = Encoding.UTF8.GetString(recorder.Lines[^1].ToBytes()).Replace("\"timeline\"", Members, StringComparison.Ordinal);
 
@@ -152,6 +152,6 @@ public sealed class WorstMemberMetricsTests
     private static ClusterState Stalled(Func<MemberMetricsSummary, MemberMetricsSummary> change) =>
         TestClusters.HungLeader().WithEndpoints((n, e) => e with { Metrics = n == 1 ? change(Calm(n)) : Calm(n) });
 
-    private static JournalContent ReadJournal(HistoryRecorder recorder) =>
+    private static JournalContent ReadJournal(TestIncidentRecorder recorder) =>
         JournalContent.Parse(recorder.Lines.Select(line => Encoding.UTF8.GetString(line.ToBytes())));
 }

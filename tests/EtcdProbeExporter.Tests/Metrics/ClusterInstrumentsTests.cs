@@ -167,9 +167,9 @@ public sealed class ClusterInstrumentsTests : IDisposable
     public async Task Puts_paused_is_1_only_while_the_probe_history_is_excessive()
     {
         var healthy = TestClusters.Healthy();
-        var excess = new ExcessHistory(new ProbeHistory(Bytes: 300_000_000, CompactRevision: null), Quota: null);
+        var excess = new ExcessRevisions(new ProbeRevisions(Bytes: 300_000_000, CompactRevision: null), Quota: null);
 
-        _instruments.Update(healthy with { Probes = healthy.Probes with { ExcessHistory = excess } });
+        _instruments.Update(healthy with { Probes = healthy.Probes with { ExcessRevisions = excess } });
         (await GetSeriesAsync()).Should().Contain(PutsPaused, 1);
 
         _instruments.Update(healthy);

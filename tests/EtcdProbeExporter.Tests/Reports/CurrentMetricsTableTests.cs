@@ -185,7 +185,7 @@ public sealed class CurrentMetricsTableTests
     [Fact]
     public void Member_that_is_down_keeps_its_column_and_gets_no_advice_about_the_URL()
     {
-        var diagnosis = WithNotice(HistoryRecorder.CreateCluster(leader: 1, 2).WithEndpoints(
+        var diagnosis = WithNotice(TestIncidentRecorder.CreateCluster(leader: 1, 2).WithEndpoints(
             (n, e) => n == 2 ? e with { MetricsError = new(Instant.Origin, "Connection refused") } : e with { Metrics = Calm(n) }));
 
         GetRows(diagnosis).Should().Contain("WAL fsync p99: 2.0 ms | - | 2.0 ms");

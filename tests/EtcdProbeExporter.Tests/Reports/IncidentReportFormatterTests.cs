@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Tests.Reports;
 /// <summary>Tests the output of the <c>report</c> subcommand.</summary>
 public sealed class IncidentReportFormatterTests
 {
-    private readonly HistoryRecorder _recorder = new();
+    private readonly TestIncidentRecorder _recorder = new();
 
     public IncidentReportFormatterTests()
     {
@@ -32,7 +32,7 @@ public sealed class IncidentReportFormatterTests
     [Fact]
     public void First_step_is_omitted_once_the_member_recovers()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.RecordResampled(TestClusters.HungLeader(), 20);
         FormatReport().Should().Contain(" ongoing as of ").And.Contain("  first step  Stop member m1");

@@ -50,8 +50,8 @@ public sealed class NoticeTests
     {
         var state = TestClusters.Healthy();
         var other = new ClusterReport(Diagnosis.Diagnose(state with { Probes = state.Probes with { Name = "other" } }));
-        var excess = new ExcessHistory(new ProbeHistory(300_000_000, CompactRevision: null), Quota: null);
-        var paused = new ClusterReport(Diagnosis.Diagnose(state with { Probes = state.Probes with { ExcessHistory = excess } }));
+        var excess = new ExcessRevisions(new ProbeRevisions(300_000_000, CompactRevision: null), Quota: null);
+        var paused = new ClusterReport(Diagnosis.Diagnose(state with { Probes = state.Probes with { ExcessRevisions = excess } }));
 
         var json = JsonNode.Parse(new StatusDocument([paused], _ => null).ToString())!["clusters"]![0]!;
 
@@ -80,7 +80,7 @@ public sealed class NoticeTests
 
     [Fact]
     public void Timeline_does_not_call_a_degraded_endpoint_healthy_again() =>
-        TimelineEventFactory.FromChanges(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 1, 2)), AllDegraded.Diagnosis)
+        TimelineEventFactory.FromChanges(Diagnosis.Diagnose(TestIncidentRecorder.CreateCluster(leader: 1, 2)), AllDegraded.Diagnosis)
             .Should().ContainSingle(e => e.Endpoint == "m2:2379").Which.Text.Should().Mention("m2", "unreachable", "degraded")
             .And.NotContain("healthy");
 

@@ -54,7 +54,7 @@ public sealed class StatusTextFormatterTests
     [Fact]
     public void State_has_the_color_of_its_alert_severity()
     {
-        var text = StatusTextFormatter.Format(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 2, 1)), useColor: true);
+        var text = StatusTextFormatter.Format(TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 2, 1)), useColor: true);
 
         text.Should().Contain("\e[33munreachable\e[0m").And.Contain("\e[33mWARNING \e[0m  m1:2379");
     }

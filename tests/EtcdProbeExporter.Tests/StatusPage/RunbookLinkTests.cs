@@ -24,7 +24,7 @@ public sealed class RunbookLinkTests
         var errors = new InternalErrorReporter(TimeProvider.System, new RecordingLogger<Routes>());
         var metrics = new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, errors);
         await using var server = await TestServer.StartAsync(
-            new Routes(web, new FakeExporter(), new HistoryStore(TimeProvider.System, null), metrics, errors).Map);
+            new Routes(web, new FakeExporter(), new IncidentStore(TimeProvider.System, null), metrics, errors).Map);
         using var client = new HttpClient();
 
         var status = await client.GetStringAsync(new Uri(server.Address, "api/v1/status"));

@@ -32,7 +32,7 @@ public sealed class StateHistoryTests
     [Fact]
     public void Incident_chart_shows_one_band_when_stall_location_is_identified_later()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy(), 5);
         var probes = TestClusters.HungLeader().Endpoints.Select(e => e.Probes);
         foreach (var location in new[] { StallLocation.Undetermined, StallLocation.Wal })
@@ -65,9 +65,9 @@ public sealed class StateHistoryTests
     [Fact]
     public void Unhealthy_band_links_to_its_incident()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy(), 5);
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 1, 3), 30);
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 30);
         recorder.Record(TestClusters.Healthy(), 60);
         var (lastReport, incident) = (recorder.LatestReport!, recorder.LatestIncident);
         var at = lastReport.ObservedSince!.Value.AddHours(2);
@@ -83,7 +83,7 @@ public sealed class StateHistoryTests
     [Fact]
     public void Monitoring_gap_is_recorded_as_an_event_with_its_start_time()
     {
-        var recorder = new HistoryRecorder(new JournalContent([], [], Now.AddHours(-1)));
+        var recorder = new TestIncidentRecorder(new JournalContent([], [], Now.AddHours(-1)));
         recorder.Record(TestClusters.Healthy());
         recorder.Record(TestClusters.Healthy(), intervalSeconds: 40);
 

@@ -37,7 +37,7 @@ public sealed class StatusPageTests
     [Fact]
     public void Page_leads_with_facts_then_the_first_step_one_endpoint_table_and_the_incident()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.Record(TestClusters.HungLeader(), 20);
 
@@ -61,7 +61,7 @@ public sealed class StatusPageTests
     [Fact]
     public void Facts_show_a_lost_quorum()
     {
-        var page = RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 0, 1, 2)));
+        var page = RenderPage(TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2)));
 
         GetValues(page, "facts").Should().Contain(["Writable: No", "Leader: None", "Failure tolerance: Quorum lost (3 voting members)"]);
         GetValues(page, "values evidence").Should().Equal("Last error: no leader");
@@ -137,7 +137,7 @@ public sealed class StatusPageTests
             .Select(_ => TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(2), null, "")).ToList();
         var healthy = TestClusters.CreateState(
             [.. Enumerable.Range(1, 5).Select(i => WithRecentProbes(TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 5)))]);
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.Record(TestClusters.HungLeader(), 20);
         var states = Enumerable.Range(1, 50).Select(
@@ -156,7 +156,7 @@ public sealed class StatusPageTests
         EndpointSnapshot WithRecentProbes(EndpointSnapshot endpoint) =>
             endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = [.. recent] })] };
 
-        static ClusterReport WithName(ClusterState baseState, string name, HistoryRecorder? recorder)
+        static ClusterReport WithName(ClusterState baseState, string name, TestIncidentRecorder? recorder)
         {
             var report = TestClusters.CreateReport(baseState with { Probes = baseState.Probes with { Name = name } });
             return report with { Incidents = recorder?.History.Incidents ?? [] };
@@ -166,10 +166,10 @@ public sealed class StatusPageTests
     [Fact]
     public void Findings_list_client_impact_before_its_cause_and_are_not_collapsed()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy());
-        recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
-        var state = TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
+        recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        var state = TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2));
 
         var page = RenderPage(state with { Incidents = recorder.History.Incidents });
 
@@ -207,7 +207,7 @@ public sealed class StatusPageTests
     [Fact]
     public void Unhealthy_endpoints_are_listed_first()
     {
-        var page = RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 1, 3)));
+        var page = RenderPage(TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 1, 3)));
 
         Regex.Matches(page, "<tbody data-level=\"(.*?)\">.*?<strong>(.*?)<").Select(m => $"{m.Groups[2]} {m.Groups[1]}")
             .Should().Equal("m3 warning", "m1 ok", "m2 ok");
@@ -217,7 +217,7 @@ public sealed class StatusPageTests
     [Fact]
     public void Page_shows_only_one_incident_duration()
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.Healthy(), 3);
         recorder.ReportPut(5, FailureReason.Timeout);
         recorder.Record(TestClusters.HungLeader(), 30);
@@ -250,7 +250,7 @@ public sealed class StatusPageTests
 
     [Fact]
     public void State_badge_has_the_color_of_its_alert_severity() =>
-        RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 2, 1))).Should()
+        RenderPage(TestClusters.CreateReport(TestIncidentRecorder.CreateCluster(leader: 2, 1))).Should()
             .Contain("<span class=\"badge warning\">unreachable</span>");
 
     [Theory]

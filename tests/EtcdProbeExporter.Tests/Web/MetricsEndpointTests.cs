@@ -31,7 +31,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         var errors = new InternalErrorReporter(TimeProvider.System, _log);
-        var history = new HistoryStore(TimeProvider.System, null);
+        var history = new IncidentStore(TimeProvider.System, null);
         var metrics = new MetricsEndpoint(_registry, () => _refresh(), errors);
         _server = await TestServer.StartAsync(app =>
             new Routes(new WebConfiguration(), new FakeExporter(), history, metrics, errors).Map(app));

@@ -34,7 +34,7 @@ public sealed class RoutePrefixTests
         {
             app.Use(new RoutePrefixMiddleware("/probe").InvokeAsync);
             new Routes(
-                new WebConfiguration(), new FakeExporter(), new HistoryStore(TimeProvider.System, null),
+                new WebConfiguration(), new FakeExporter(), new IncidentStore(TimeProvider.System, null),
                 new MetricsEndpoint(registry, () => { }, errors), errors).Map(app);
         });
         using var client = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false }) { BaseAddress = server.Address };

@@ -297,7 +297,7 @@ public sealed class RoutesTests : IAsyncDisposable
     private Routes CreateRoutes() => new(
         new WebConfiguration { ExternalUrl = _externalUrl, EnableLifecycle = true },
         _exporter,
-        new HistoryStore(TimeProvider.System, null),
+        new IncidentStore(TimeProvider.System, null),
         new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, _errors),
         _errors);
 

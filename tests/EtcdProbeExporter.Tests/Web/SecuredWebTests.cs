@@ -349,7 +349,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
             app =>
             {
                 app.Use(new AuthenticationMiddleware(webConfig).InvokeAsync);
-                new Routes(new WebConfiguration(), new FakeExporter(), new HistoryStore(TimeProvider.System, null), scrapes, errors)
+                new Routes(new WebConfiguration(), new FakeExporter(), new IncidentStore(TimeProvider.System, null), scrapes, errors)
                     .Map(app);
             },
             kestrel => Listeners.Configure(

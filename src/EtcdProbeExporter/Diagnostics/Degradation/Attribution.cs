@@ -127,7 +127,7 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     /// <summary>Only puts cause a commit on each probe. Without them, a member has nothing to commit unless others commit too.</summary>
     private bool HasStoppedCommitting(MemberMetricsSummary? metrics)
     {
-        var isCommitDue = Window.State.Probes is { WriteMode: WriteMode.Put, ExcessHistory: null }
+        var isCommitDue = Window.State.Probes is { WriteMode: WriteMode.Put, ExcessRevisions: null }
             || Window.Members.Any(member => member.Metrics.BackendCommit is not null && !HasCommitGap(member.Metrics));
         return isCommitDue && HasCommitGap(metrics);
     }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace EtcdProbeExporter.Tests.Incidents;
 
 /// <summary>Tests the history of clusters that are added to or removed from the configuration.</summary>
-public sealed class HistoryStoreTests : IDisposable
+public sealed class IncidentStoreTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
     private readonly ManualTimeProvider _time = new();
@@ -64,10 +64,10 @@ public sealed class HistoryStoreTests : IDisposable
     [InlineData(3, true)]
     public void Reload_closes_the_incident_only_if_every_name_gets_another_address(int moved, bool isClosed)
     {
-        var recorder = new HistoryRecorder();
+        var recorder = new TestIncidentRecorder();
         recorder.Record(TestClusters.HungLeader(), 5);
 
-        recorder.History.Start(HistoryRecorder.MoveEndpoints(moved), Thresholds.Default);
+        recorder.History.Start(TestIncidentRecorder.MoveEndpoints(moved), Thresholds.Default);
 
         (recorder.LatestIncident.EndedBy?.Mentions("endpoints", "replaced")).Should().Be(isClosed ? true : null);
     }
@@ -75,10 +75,10 @@ public sealed class HistoryStoreTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     /// <summary>Simulates one run of the exporter, from startup to shutdown.</summary>
-    private async Task RunAsync(Action<HistoryStore> scenario, params string[] clusters)
+    private async Task RunAsync(Action<IncidentStore> scenario, params string[] clusters)
     {
         await using var journal = Open();
-        var history = new HistoryStore(_time, journal);
+        var history = new IncidentStore(_time, journal);
         foreach (var cluster in clusters)
         {
             history.StartCluster(CreateConfiguration(cluster));
@@ -103,7 +103,7 @@ public sealed class HistoryStoreTests : IDisposable
         return journal!;
     }
 
-    private void Record(HistoryStore history, string cluster, ClusterState state)
+    private void Record(IncidentStore history, string cluster, ClusterState state)
     {
         for (var i = 0; i < 3; i++)
         {
@@ -114,5 +114,5 @@ public sealed class HistoryStoreTests : IDisposable
     }
 
     private static ClusterConfiguration CreateConfiguration(string name) =>
-        HistoryRecorder.Configuration with { Name = name, Probe = new() };
+        TestIncidentRecorder.Configuration with { Name = name, Probe = new() };
 }

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Probing;
 /// must not overlap.
 /// </remarks>
 /// <param name="getEndpoints">Returns the endpoints that are currently probed.</param>
-internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumerable<EndpointContext>> getEndpoints)
+internal sealed partial class RevisionGuard(ClusterContext cluster, Func<IEnumerable<EndpointContext>> getEndpoints)
 {
     /// <summary>etcd's default quota (server/storage/quota.go, DefaultQuotaBytes). It is assumed if no member reports its own.</summary>
     public const long DefaultQuota = 2L << 30;
@@ -38,9 +38,9 @@ internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumera
     /// </summary>
     private static readonly TimeSpan MaxStartupHold = TimeSpan.FromSeconds(30);
 
-    private readonly HistoryMeter _meter = new(cluster.Keys, cluster.Probe.ValueSize);
+    private readonly RevisionMeter _meter = new(cluster.Keys, cluster.Probe.ValueSize);
     private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-    private volatile ExcessHistory? _excess;
+    private volatile ExcessRevisions? _excess;
     private Instant _heldUntil;
     private bool _isDecided;
     private bool _needsQuota;
@@ -50,7 +50,7 @@ internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumera
     public bool HasQueried { get; private set; }
 
     /// <summary>The history because of which puts are paused, or null if they are not.</summary>
-    public ExcessHistory? Excess => _excess;
+    public ExcessRevisions? Excess => _excess;
 
     private TimeSpan CheckInterval => (cluster.Probe.Interval * TicksPerCheck).AtMost(MaxCheckInterval);
 
@@ -86,7 +86,7 @@ internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumera
             _needsQuota = isExcessive && isQuotaPending;
             if (!_needsQuota)
             {
-                Decide(isExcessive ? new ExcessHistory(history, quota) : null);
+                Decide(isExcessive ? new ExcessRevisions(history, quota) : null);
             }
         }
 
@@ -97,7 +97,7 @@ internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumera
         endpoint.Kind is EndpointKind.Member or null && cluster.MemberMetrics.Get(endpoint.Address.Label).LastRequestedAt is null;
 
     /// <summary>Returns the history, or null if it could not be measured.</summary>
-    private async Task<ProbeHistory?> MeasureAsync(EndpointContext endpoint, long limit, CancellationToken cancellationToken)
+    private async Task<ProbeRevisions?> MeasureAsync(EndpointContext endpoint, long limit, CancellationToken cancellationToken)
     {
         HasQueried = true;
         using var connection = endpoint.Connection.Acquire();
@@ -125,7 +125,7 @@ internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumera
         return null;
     }
 
-    private void Decide(ExcessHistory? excess)
+    private void Decide(ExcessRevisions? excess)
     {
         var wasPaused = _excess is not null;
         (_excess, _isDecided) = (excess, true);
@@ -162,5 +162,5 @@ internal sealed partial class HistoryGuard(ClusterContext cluster, Func<IEnumera
 }
 
 /// <summary>A probe history that exceeds its share of the quota.</summary>
-/// <param name="Quota">The lowest quota of the members, or null if <see cref="HistoryGuard.DefaultQuota"/> was assumed.</param>
-internal sealed record ExcessHistory(ProbeHistory History, long? Quota);
+/// <param name="Quota">The lowest quota of the members, or null if <see cref="RevisionGuard.DefaultQuota"/> was assumed.</param>
+internal sealed record ExcessRevisions(ProbeRevisions History, long? Quota);

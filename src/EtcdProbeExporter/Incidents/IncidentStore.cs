@@ -10,11 +10,11 @@ namespace EtcdProbeExporter.Incidents;
 /// class is thread-safe.
 /// </summary>
 /// <param name="journal">The journal that persists the history and provides that of earlier processes, or null if there is none.</param>
-internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, ExporterFindings? exporterFindings = null)
+internal sealed class IncidentStore(TimeProvider time, Journal? journal = null, ExporterFindings? exporterFindings = null)
 {
     private const string ClusterRemovedReason = "the cluster was removed from the configuration or moved to another shard";
 
-    private readonly ConcurrentDictionary<string, ClusterHistory> _clusters = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, IncidentRecorder> _clusters = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<TimelineEvent> _exporterEvents = new();
     private volatile JournalContent? _restored = journal?.TakeRestoredContent();
 
@@ -41,7 +41,7 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, E
     ];
 
     /// <summary>Starts or resumes recording the history of a cluster.</summary>
-    public ClusterHistory StartCluster(ClusterConfiguration cluster)
+    public IncidentRecorder StartCluster(ClusterConfiguration cluster)
     {
         var history = _clusters.GetOrAdd(cluster.Name, CreateHistory);
         history.Start(cluster, Thresholds.From(RuleValuesLoader.Load(cluster)));
@@ -89,7 +89,7 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, E
     {
         var timelineEvent = new TimelineEvent { At = time.GetUtcNow(), Cluster = null, Kind = kind, Text = text };
         _exporterEvents.Enqueue(timelineEvent);
-        while (_exporterEvents.Count > ClusterHistory.MaxEvents)
+        while (_exporterEvents.Count > IncidentRecorder.MaxEvents)
         {
             _exporterEvents.TryDequeue(out _);
         }
@@ -97,12 +97,12 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, E
         Write(new JournalLine { At = timelineEvent.At, Event = timelineEvent });
     }
 
-    private IEnumerable<ClusterHistory> GetHistories(string? cluster) =>
+    private IEnumerable<IncidentRecorder> GetHistories(string? cluster) =>
         _clusters.Values.Where(c => cluster is null || c.Cluster == cluster);
 
-    private ClusterHistory CreateHistory(string name)
+    private IncidentRecorder CreateHistory(string name)
     {
-        var history = new ClusterHistory(name, time, Write, exporterFindings);
+        var history = new IncidentRecorder(name, time, Write, exporterFindings);
         if (_restored is { } restored && restored.GetLastSeen(name, journal!.Writer) is { } lastSeen)
         {
             history.Restore(

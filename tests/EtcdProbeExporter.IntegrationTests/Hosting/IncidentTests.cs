@@ -11,7 +11,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Hosting;
 
 /// <summary>Tests that incidents survive a restart of the exporter and can be read from the journal file.</summary>
-public sealed class HistoryTests : IDisposable
+public sealed class IncidentTests : IDisposable
 {
     /// <summary>The minimum size limit of the journal, in bytes.</summary>
     private const int MinJournalSize = 1 << 20;

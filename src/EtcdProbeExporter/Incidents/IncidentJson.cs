@@ -16,20 +16,20 @@ internal sealed record IncidentsDocument
 [JsonSerializable(typeof(JournalLine))]
 [JsonSerializable(typeof(IncidentsDocument))]
 [JsonSerializable(typeof(EventsDocument))]
-internal sealed partial class HistoryJsonContext : JsonSerializerContext;
+internal sealed partial class IncidentJsonContext : JsonSerializerContext;
 
 /// <summary>The JSON serializer contexts for incidents and events.</summary>
-internal static class HistoryJson
+internal static class IncidentJson
 {
     // "<" and non-ASCII characters are not escaped, because this JSON is never embedded in HTML.
     private static readonly JsonSerializerOptions RelaxedEscaping =
-        new(HistoryJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+        new(IncidentJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Writes each document on one line.</summary>
-    public static HistoryJsonContext Compact { get; } = new(new JsonSerializerOptions(RelaxedEscaping));
+    public static IncidentJsonContext Compact { get; } = new(new JsonSerializerOptions(RelaxedEscaping));
 
     /// <summary>Writes each document on one line and omits computed properties, such as the headline of an incident.</summary>
-    public static HistoryJsonContext Stored { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { IgnoreReadOnlyProperties = true });
+    public static IncidentJsonContext Stored { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { IgnoreReadOnlyProperties = true });
 
-    public static HistoryJsonContext Indented { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { WriteIndented = true });
+    public static IncidentJsonContext Indented { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { WriteIndented = true });
 }

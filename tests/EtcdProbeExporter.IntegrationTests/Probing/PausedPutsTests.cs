@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.IntegrationTests.Probing;
 
 /// <summary>Tests that the probes do not fill the database of a cluster that is not compacted.</summary>
 [Trait("EachRelease", "yes")]
-public sealed class ProbeHistoryTests
+public sealed class PausedPutsTests
 {
     private const string Notice = "info EtcdDatabaseQuotaLow: etcd is not being compacted";
 
@@ -138,7 +138,7 @@ public sealed class ProbeHistoryTests
             .Select(_ => BulkKeys.PutRepeatedlyAsync(etcd.Members[0], Key, count / Writers, new string('x', valueSize))));
 
         var bytesPerPut = (double)(await GetDefragmentedSizeAsync(etcd) - before) / count;
-        (HistoryMeter.EstimatePutBytes(Key.Length, valueSize) / bytesPerPut).Should().BeInRange(0.8, 1.25);
+        (RevisionMeter.EstimatePutBytes(Key.Length, valueSize) / bytesPerPut).Should().BeInRange(0.8, 1.25);
     }
 
     private static bool IsNotice(string finding) => finding.StartsWith(Notice, StringComparison.Ordinal);

@@ -4,12 +4,12 @@ using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>Reports that <see cref="HistoryGuard"/> has paused puts. Clients are not affected, so this is only a notice.</summary>
-internal static class ProbeHistoryFinding
+/// <summary>Reports that <see cref="RevisionGuard"/> has paused puts. Clients are not affected, so this is only a notice.</summary>
+internal static class PausedPutsFinding
 {
     public static IEnumerable<Finding> Evaluate(ClusterState state)
     {
-        if (state.Probes.ExcessHistory is not var (history, quota))
+        if (state.Probes.ExcessRevisions is not var (history, quota))
         {
             return [];
         }
@@ -19,7 +19,7 @@ internal static class ProbeHistoryFinding
             : "etcd is not being compacted";
         var limit = quota is { } known
             ? $"the {DisplayFormat.FormatBytes(known)} quota"
-            : $"etcd's default quota of {DisplayFormat.FormatBytes(HistoryGuard.DefaultQuota)} (the actual quota is unknown)";
+            : $"etcd's default quota of {DisplayFormat.FormatBytes(RevisionGuard.DefaultQuota)} (the actual quota is unknown)";
         var hasWatch = state.Probes.Endpoints.Any(e => e.FindOperation(ProbeOperation.Watch) is not null);
         var evidence = $"old revisions of the probe keys use about {DisplayFormat.FormatBytes(history.Bytes)}, "
             + $"more than a tenth of {limit}. Until the next compaction, {(hasWatch ? "the watch probe is paused and " : "")}"

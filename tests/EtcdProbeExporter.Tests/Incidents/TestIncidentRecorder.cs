@@ -11,17 +11,17 @@ using EtcdProbeExporter.Tests.Reports;
 namespace EtcdProbeExporter.Tests.Incidents;
 
 /// <summary>
-/// Feeds one cluster state per simulated second to a <see cref="ClusterHistory"/>. The probe interval is one second, so an incident closes
+/// Feeds one cluster state per simulated second to a <see cref="IncidentRecorder"/>. The probe interval is one second, so an incident closes
 /// after ten healthy seconds.
 /// </summary>
-internal sealed class HistoryRecorder
+internal sealed class TestIncidentRecorder
 {
     private readonly ManualTimeProvider _time = new();
     private DateTimeOffset _at = TestClusters.Now;
 
-    public HistoryRecorder(JournalContent? restored = null)
+    public TestIncidentRecorder(JournalContent? restored = null)
     {
-        History = new ClusterHistory("prod", _time, Lines.Add);
+        History = new IncidentRecorder("prod", _time, Lines.Add);
         if (restored is not null)
         {
             History.Restore(restored.Events, restored.Incidents, restored.LastSeen!.Value);
@@ -37,7 +37,7 @@ internal sealed class HistoryRecorder
         Probe = new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) },
     };
 
-    public ClusterHistory History { get; }
+    public IncidentRecorder History { get; }
 
     public List<JournalLine> Lines { get; } = [];
 

@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Probing;
 /// limit. Calls must not overlap.
 /// </remarks>
 /// <param name="valueSize">The size of the small values. Reads omit the values, so other exporters are assumed to use the same.</param>
-internal sealed class HistoryMeter(ProbeKeys keys, int valueSize)
+internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
 {
     private const int DatabasePageSize = 4096;
 
@@ -58,7 +58,7 @@ internal sealed class HistoryMeter(ProbeKeys keys, int valueSize)
     /// The history, or the failure of a read. A size within <paramref name="limit"/> is an upper bound, because it may include revisions
     /// that have been compacted.
     /// </returns>
-    public async Task<GrpcCallResult<ProbeHistory>> MeasureAsync(RangeReader read, long limit)
+    public async Task<GrpcCallResult<ProbeRevisions>> MeasureAsync(RangeReader read, long limit)
     {
         var current = await ReadVersionsAsync(read, revision: 0);
         if (!current.IsOk)
@@ -97,7 +97,7 @@ internal sealed class HistoryMeter(ProbeKeys keys, int valueSize)
 
     private void SetBaseline(Baseline baseline) => (_baseline, _countedBytes, _deletedBytes) = (baseline, 0, 0);
 
-    private ProbeHistory Count(Dictionary<KeyGeneration, long> versions)
+    private ProbeRevisions Count(Dictionary<KeyGeneration, long> versions)
     {
         var bytes = (long)versions.Sum(key =>
             (double)key.Key.PutBytes * Math.Max(0, key.Value - _baseline.Versions.GetValueOrDefault(key.Key)));
@@ -105,7 +105,7 @@ internal sealed class HistoryMeter(ProbeKeys keys, int valueSize)
         // Deleting a key resets its version, but frees no space until the next compaction.
         _deletedBytes += Math.Max(0, _countedBytes - bytes);
         _countedBytes = bytes;
-        return new ProbeHistory(bytes + _deletedBytes, _baseline.Revision > FirstRevision ? _baseline.Revision : null);
+        return new ProbeRevisions(bytes + _deletedBytes, _baseline.Revision > FirstRevision ? _baseline.Revision : null);
     }
 
     /// <summary>Returns the oldest readable revision in a range. That takes one read if it is still the first, or else about 30.</summary>
@@ -173,4 +173,4 @@ internal sealed class HistoryMeter(ProbeKeys keys, int valueSize)
 /// <summary>The uncompacted revisions of the probe keys.</summary>
 /// <param name="Bytes">Their estimated size in the database.</param>
 /// <param name="CompactRevision">The last known compact revision, or null if no compaction is known.</param>
-internal sealed record ProbeHistory(long Bytes, long? CompactRevision);
+internal sealed record ProbeRevisions(long Bytes, long? CompactRevision);

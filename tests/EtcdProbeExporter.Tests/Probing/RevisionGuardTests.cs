@@ -10,11 +10,11 @@ using Etcdserverpb;
 namespace EtcdProbeExporter.Tests.Probing;
 
 /// <summary>Tests the limit on the probes' history against a model of etcd. The integration tests cover real members.</summary>
-public sealed class HistoryGuardTests : IAsyncLifetime
+public sealed class RevisionGuardTests : IAsyncLifetime
 {
     private const string ClusterKey = "/etcd-probe/cluster";
 
-    /// <summary>The growth of etcd's database for each default put, as <c>ProbeHistoryTests</c> measures it.</summary>
+    /// <summary>The growth of etcd's database for each default put, as <c>PausedPutsTests</c> measures it.</summary>
     private const long BytesPerPut = 176;
 
     /// <summary>A number of puts that clearly exceeds a tenth of the default quota.</summary>
@@ -24,8 +24,8 @@ public sealed class HistoryGuardTests : IAsyncLifetime
     private readonly SimulatedKeyspace _keys = new();
     private RecordingServer _server = null!;
     private EndpointContext _endpoint = null!;
-    private HistoryGuard _guard = null!;
-    private long _statusQuota = HistoryGuard.DefaultQuota;
+    private RevisionGuard _guard = null!;
+    private long _statusQuota = RevisionGuard.DefaultQuota;
     private int _putCount;
 
     public async Task InitializeAsync()
@@ -66,8 +66,8 @@ public sealed class HistoryGuardTests : IAsyncLifetime
             peakBytes = Math.Max(peakBytes, (_keys.Revision - _keys.CompactRevision) * BytesPerPut);
         }
 
-        ((double)peakBytes / HistoryGuard.DefaultQuota).Should().BeInRange(0.09, 0.115);
-        ((double)(_keys.Revision - _keys.CompactRevision) * BytesPerPut / HistoryGuard.DefaultQuota).Should().BeGreaterThan(0.09);
+        ((double)peakBytes / RevisionGuard.DefaultQuota).Should().BeInRange(0.09, 0.115);
+        ((double)(_keys.Revision - _keys.CompactRevision) * BytesPerPut / RevisionGuard.DefaultQuota).Should().BeGreaterThan(0.09);
     }
 
     [Fact]
@@ -199,7 +199,7 @@ public sealed class HistoryGuardTests : IAsyncLifetime
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, _time);
         _endpoint = TestDependencies.CreateEndpointContext(cluster, EndpointAddress.Parse(_server.Address.Authority, false).Address);
         cluster.MemberMetrics.Register(_endpoint.Address.Label);
-        _guard = new HistoryGuard(cluster, () => [_endpoint]);
+        _guard = new RevisionGuard(cluster, () => [_endpoint]);
         _guard.Start();
         await SendAsync(ProbeOperation.Status);
     }

@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.Incidents;
 /// </summary>
 /// <param name="time">The clock that times the evaluations.</param>
 /// <param name="write">Receives every event, and each incident when it changes.</param>
-internal sealed class ClusterHistory(
+internal sealed class IncidentRecorder(
     string cluster, TimeProvider time, Action<JournalLine> write, ExporterFindings? exporterFindings = null)
 {
     public const int MaxEvents = 250;
