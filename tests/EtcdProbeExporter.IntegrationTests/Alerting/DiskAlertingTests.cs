@@ -13,6 +13,7 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
         await AlertingStack.StartAsync(await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { ProbeTimeout = timeout });
 
     [AlertingFact("strace")]
+    [Trait("Run", "quick")]
     [Trait("EachRelease", "yes")]
     public async Task Slow_disk_pages_for_slow_fsyncs_and_commits()
     {
@@ -34,7 +35,6 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
 
     /// <summary>All cluster-level signals are healthy, but writes through one endpoint fail.</summary>
     [AlertingFact("strace")]
-    [Trait("Run", "quick")]
     public async Task Follower_with_stalled_WAL_pages_with_its_member_labels()
     {
         await using var stack = await StartAsync();

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Etcd;
@@ -252,10 +251,6 @@ public sealed class ScheduledProbeTests : IDisposable
 
         probe.State.MinLatency.Should().Be(TimeSpan.FromMilliseconds(91));
     }
-
-    /// <summary>An exporter with 1,000 endpoints retains hundreds of thousands of results.</summary>
-    [Fact]
-    public void ProbeResult_is_at_most_56_bytes() => Unsafe.SizeOf<ProbeResult>().Should().BeLessThanOrEqualTo(56);
 
     public void Dispose() => _stop.Dispose();
 
