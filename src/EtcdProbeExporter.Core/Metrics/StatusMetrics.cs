@@ -108,7 +108,7 @@ internal static class StatusMetrics
             return reported;
         }
 
-        return DatabaseQuota.Find(e.Probes) is { } quota && status.DbSize >= quota * WriteGuard.QuotaThreshold ? quota : null;
+        return DatabaseQuota.Find(e.Probes) is { } quota && status.DbSize >= quota * WritePolicy.QuotaThreshold ? quota : null;
     }
 
     private static double? GetTermChangeIncrement(EvaluatedEndpoint e)

@@ -31,7 +31,7 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     /// </summary>
     private const int FanOut = 3;
 
-    private readonly ProbeKeyClient _key = new(cluster, cluster.Keys.Cluster);
+    private readonly ProbeKeyClient _key = new(cluster, prober.Writes, cluster.Keys.Cluster);
     private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
 
     /// <summary>Whether at least one endpoint supports the operation.</summary>
@@ -48,6 +48,10 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
         _loops = loops;
         loops.Add(Cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe scheduler"), RunAsync);
     }
+
+    /// <summary>Runs the tick that follows <see cref="ScheduledProbe.ProbeNowAsync"/>, which starts with the next endpoint.</summary>
+    public Task ProbeSecondTickNowAsync(CancellationToken cancellationToken) =>
+        ProbeAsync(new Tick(Number: 1, Cluster.Time.Now()), cancellationToken);
 
     /// <summary>
     /// Returns the order in which endpoints are tried. The starting endpoint rotates with each tick, and endpoints whose own probe failed
@@ -77,7 +81,7 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
     });
 
     protected override SkipReason? GetSkipReason(Tick tick) =>
-        Operation == ProbeOperation.Put ? prober.Writes.GetSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null;
+        Operation == ProbeOperation.Put ? prober.Writes.DecideForCluster(tick).SkipReason : null;
 
     protected override async Task<ProbeResult> AttemptAsync(Tick tick, TimeSpan timeout, CancellationToken cancellationToken)
     {

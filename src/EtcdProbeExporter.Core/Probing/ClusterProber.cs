@@ -31,7 +31,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly IReadOnlyList<OptionalProbeRegistration> _optionalProbes;
     private readonly ProbeTimetable _timetable;
     private readonly StartBarrier _startBarrier;
-    private readonly StartBarrier _historyBarrier;
+    private readonly StartBarrier _revisionCheckBarrier;
     private readonly LoopGroup _loops;
     private readonly ResultExpiry _snapshotExpiry;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
@@ -49,9 +49,9 @@ internal sealed class ClusterProber : IDisposable
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
-        _historyBarrier = new StartBarrier(1, _time);
-        History = new RevisionGuard(cluster, () => _endpoints.Select(e => e.Endpoint));
-        Writes = new WriteGuard(cluster, () => _endpoints.Select(e => e.Endpoint.Member));
+        _revisionCheckBarrier = new StartBarrier(1, _time);
+        Writes = new WritePolicy(cluster, () => _endpoints.Select(e => e.Endpoint.Member));
+        RevisionCheck = new RevisionCheck(cluster, Writes, () => _endpoints.Select(e => e.Endpoint));
         _loops = new LoopGroup(_time);
         _snapshotExpiry = new ResultExpiry(SnapshotLifetime, _time, cluster.Pauses);
         ClusterProbeExpiry = ResultExpiry.ForProbes(cluster);
@@ -62,7 +62,7 @@ internal sealed class ClusterProber : IDisposable
         }
 
         _loops.Add(cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), RunClusterProbesAsync);
-        _loops.AddRecurring(cluster.CreateErrorBoundary(ExporterComponent.Probe, "history check"), CheckHistoryAsync);
+        _loops.AddRecurring(cluster.CreateErrorBoundary(ExporterComponent.Probe, "history check"), CheckRevisionsAsync);
         _loops.AddRecurring(
             cluster.CreateErrorBoundary(ExporterComponent.Connection, "credential reload"),
             RefreshCredentialsAsync,
@@ -74,9 +74,9 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>The endpoints that are currently probed.</summary>
     public IReadOnlyList<EndpointProber> Endpoints => _endpoints;
 
-    public RevisionGuard History { get; }
+    public RevisionCheck RevisionCheck { get; }
 
-    public WriteGuard Writes { get; }
+    public WritePolicy Writes { get; }
 
     /// <summary>The operations of the cluster probe.</summary>
     public ImmutableArray<ClusterProbe> ClusterProbes { get; }
@@ -93,7 +93,7 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>Runs the probes until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
-        History.Start();
+        Writes.BeginStartupHold();
         return _loops.RunAsync(cancellationToken);
     }
 
@@ -130,9 +130,9 @@ internal sealed class ClusterProber : IDisposable
             Endpoints = endpoints,
             Operations = operations,
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? Cluster.Identity.Id : null,
-            IsWritable = IsWritable([.. puts], since, [.. Writes.GetSkipReasons(tick: 1)]),
+            IsWritable = IsWritable([.. puts], since, Writes.GetCurrentLimits()),
             WriteMode = Cluster.Probe.Write,
-            ExcessRevisions = History.Excess,
+            ExcessRevisions = Writes.ExcessRevisions,
         };
     }
 
@@ -165,12 +165,21 @@ internal sealed class ClusterProber : IDisposable
             return true;
         }
 
-        // During an alarm, every member rejects every write, even if no put has been attempted since it was raised. While the quota guard
-        // skips puts, the only puts that fail are those to members that are down. An old success with no later failure means that no put
-        // was attempted. A member that rejects the exporter may still serve other clients.
-        return skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null || p.LastSuccessAt is not null) ? false
-            : !skipReasons.Contains(SkipReason.QuotaGuard) && puts.Any(HasFailedForAllClients) ? false
-            : null;
+        // During an alarm, every member rejects every write, even if no put has been attempted since it was raised.
+        if (skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null || p.LastSuccessAt is not null))
+        {
+            return false;
+        }
+
+        // While puts are skipped near the quota, the only puts that fail are those to members that are down.
+        if (skipReasons.Contains(SkipReason.QuotaGuard))
+        {
+            return null;
+        }
+
+        // An old success with no later failure means that no put was attempted. A member that rejects the exporter may still serve other
+        // clients.
+        return puts.Any(HasFailedForAllClients) ? false : null;
     }
 
     // A name that used to work loses its DNS record when its pod stops.
@@ -184,19 +193,19 @@ internal sealed class ClusterProber : IDisposable
         this,
         Cluster);
 
-    private async Task<TimeSpan> CheckHistoryAsync(CancellationToken cancellationToken)
+    private async Task<TimeSpan> CheckRevisionsAsync(CancellationToken cancellationToken)
     {
         await _startBarrier.WaitAsync(cancellationToken);
-        var delay = await History.CheckAsync(cancellationToken);
-        _historyBarrier.Signal();
+        var delay = await RevisionCheck.CheckAsync(cancellationToken);
+        _revisionCheckBarrier.Signal();
         return delay;
     }
 
-    /// <summary>Waits briefly for the initial reads and the first history check, which determine where and how the probes write.</summary>
+    /// <summary>Waits briefly for the initial reads and the first revision check, which determine where and how the probes write.</summary>
     private async Task WaitForFirstWriteAsync(CancellationToken cancellationToken)
     {
         await _startBarrier.WaitAsync(cancellationToken);
-        await _historyBarrier.WaitAsync(cancellationToken);
+        await _revisionCheckBarrier.WaitAsync(cancellationToken);
     }
 
     private async Task RunClusterProbesAsync(CancellationToken cancellationToken)

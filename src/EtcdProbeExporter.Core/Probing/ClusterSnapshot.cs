@@ -32,7 +32,7 @@ internal sealed record ClusterSnapshot
     /// <summary>The configured write mode, which stays the same while puts are paused.</summary>
     public WriteMode WriteMode { get; init; } = WriteMode.Put;
 
-    /// <inheritdoc cref="RevisionGuard.Excess"/>
+    /// <inheritdoc cref="WritePolicy.ExcessRevisions"/>
     public ExcessRevisions? ExcessRevisions { get; init; }
 
     /// <summary>Whether there is a cluster to evaluate. False if every endpoint is known not to represent an etcd member.</summary>

@@ -6,6 +6,9 @@ namespace EtcdProbeExporter.Probing;
 /// <summary>Finds a member's backend quota, and what uses it.</summary>
 internal static class DatabaseQuota
 {
+    /// <summary>etcd's default quota (server/storage/quota.go, DefaultQuotaBytes). It is assumed if no member reports its own.</summary>
+    public const long Default = 2L << 30;
+
     private const int MinRevisionsPerKey = 10;
 
     /// <summary>
@@ -22,10 +25,21 @@ internal static class DatabaseQuota
     /// Describes the history if old revisions far outnumber the keys and fill the file; otherwise returns null. Each revision that has not
     /// been compacted holds at least one version of a key (etcd docs, "Maintenance").
     /// </summary>
-    public static string? DescribeUncompactedHistory(EndpointSnapshot probes) =>
-        probes is { Status: { } status, Metrics: { Keys: { } keys, CompactRevision: { } compacted } }
-        && status.Revision - compacted > MinRevisionsPerKey * keys && 2 * status.DbSizeInUse > status.DbSize
-            ? $" by {keys} keys at revision {status.Revision}; "
-                + (compacted > 0 ? $"the last compaction was at revision {compacted}" : "the history has never been compacted")
-            : null;
+    public static string? DescribeUncompactedHistory(EndpointSnapshot probes)
+    {
+        if (probes is not { Status: { } status, Metrics: { Keys: { } keys, CompactRevision: { } compacted } })
+        {
+            return null;
+        }
+
+        var hasManyRevisions = status.Revision - compacted > MinRevisionsPerKey * keys;
+        var isMostlyInUse = 2 * status.DbSizeInUse > status.DbSize;
+        if (!hasManyRevisions || !isMostlyInUse)
+        {
+            return null;
+        }
+
+        var compaction = compacted > 0 ? $"the last compaction was at revision {compacted}" : "the history has never been compacted";
+        return $" by {keys} keys at revision {status.Revision}; {compaction}";
+    }
 }

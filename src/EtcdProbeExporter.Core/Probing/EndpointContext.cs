@@ -17,7 +17,7 @@ internal sealed partial class EndpointContext : IDisposable
     private readonly OperationState?[] _operations = new OperationState?[EnumLabels.All<ProbeOperation>().Count];
 
     public EndpointContext(
-        EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, WriteGuard writes, IProbeObserver observer)
+        EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, WritePolicy writes, IProbeObserver observer)
     {
         Address = address;
         Position = position;
@@ -45,7 +45,7 @@ internal sealed partial class EndpointContext : IDisposable
 
     public ClusterContext Cluster { get; }
 
-    public WriteGuard Writes { get; }
+    public WritePolicy Writes { get; }
 
     public ResultExpiry Expiry { get; }
 

@@ -13,7 +13,7 @@ internal sealed class EndpointProbe(ProbeOperation operation, EndpointContext en
     protected override bool IsApplicable => endpoint.ShouldProbe(Operation);
 
     protected override SkipReason? GetSkipReason(Tick tick) =>
-        Operation == ProbeOperation.Put ? endpoint.Writes.GetSkipReason(endpoint.Member, tick.Number) : null;
+        Operation == ProbeOperation.Put ? endpoint.Writes.DecideForEndpoint(endpoint.Member, tick).SkipReason : null;
 
     protected override async Task<ProbeResult> AttemptAsync(Tick tick, TimeSpan timeout, CancellationToken cancellationToken)
     {

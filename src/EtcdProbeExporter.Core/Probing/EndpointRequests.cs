@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Probing;
 /// </summary>
 internal sealed class EndpointRequests
 {
-    private readonly WriteGuard _writes;
+    private readonly WritePolicy _writes;
     private readonly ProbeConfiguration _options;
     private readonly MemberTracker _member;
     private readonly MemberListProbe _memberList;
@@ -19,7 +19,7 @@ internal sealed class EndpointRequests
     private readonly ProbeKeyClient _key;
 
     public EndpointRequests(
-        ClusterContext cluster, WriteGuard writes, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
+        ClusterContext cluster, WritePolicy writes, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
         _writes = writes;
         _options = cluster.Probe;
@@ -27,14 +27,11 @@ internal sealed class EndpointRequests
         _member = member;
         _memberList = memberList;
         _unsupported = unsupported;
-        _key = new ProbeKeyClient(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
+        _key = new ProbeKeyClient(cluster, writes, cluster.Keys.ForEndpoint(member.Endpoint));
     }
 
-    /// <summary>
-    /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
-    /// any other put, and all of them are skipped during an alarm.
-    /// </summary>
-    private bool CanPut => _options.Write != WriteMode.None && _writes.GetSkipReason(_member, tick: 1) is null;
+    /// <summary>Whether a put at startup or on a new connection is allowed.</summary>
+    private bool CanPut => _writes.DecideUnscheduled(_member).Action != WriteAction.Skip;
 
     /// <summary>Returns the operations that determine an endpoint's health under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> GetHealthOperations(ProbeConfiguration options) => options.Write == WriteMode.None
@@ -99,10 +96,13 @@ internal sealed class EndpointRequests
     public async Task<string?> ValidateConnectionAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var results = await SendReadsAsync(client, cancellationToken, isValidation: true);
-        return ProbeResult.GetValidationError(
-            !CanPut || !results.Any(r => r.Succeeded)
-                ? results
-                : [.. results, await SendAsync(ProbeOperation.Put, client, _options.Timeout, cancellationToken, isValidation: true)]);
+        if (CanPut && results.Any(r => r.Succeeded))
+        {
+            var put = await SendAsync(ProbeOperation.Put, client, _options.Timeout, cancellationToken, isValidation: true);
+            results = [.. results, put];
+        }
+
+        return ProbeResult.GetValidationError(results);
     }
 
     /// <summary>Sends one put that is not counted in the metrics. Returns null if writes are disabled or currently skipped.</summary>

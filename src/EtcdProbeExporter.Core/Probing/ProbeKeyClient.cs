@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
@@ -8,7 +6,7 @@ using Google.Protobuf;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>Sends the put and get requests for one probe key. Endpoint probes and the cluster probe each have their own key.</summary>
-internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
+internal sealed class ProbeKeyClient(ClusterContext cluster, WritePolicy writes, ByteString key)
 {
     /// <summary>
     /// The maximum number of attempts for a conditional put. When several exporters write the same key concurrently, one of them wins each
@@ -27,7 +25,7 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
     /// <summary>Whether the value is stored only if the key does not exist. Later writes carry it through raft as a no-op.</summary>
     public bool IsStoredOnce { get; init; }
 
-    /// <summary>Writes the key, but only to the expected cluster. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
+    /// <summary>Writes the key, but only to the expected cluster. The caller has asked the policy whether to skip the write.</summary>
     /// <param name="endpoint">The label of the endpoint that the client is connected to.</param>
     public async Task<ProbeResult> PutAsync(EtcdClient client, string endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -39,22 +37,23 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
                 return failure.Value;
             }
 
+            var action = writes.DecideRequest(isEtcd, IsStoredOnce).Action;
             var target = cluster.Keys.EnsureUnderPrefix(key);
-            var (result, isNotSent) = cluster.Probe.Write switch
+            var (result, isNotSent) = action switch
             {
-                WriteMode.Put when !isEtcd => await ConditionalPutAsync(client, connection, timeout, cancellationToken),
-                WriteMode.Put when IsStoredOnce => ToWriteResult(
-                    await client.PutIfMissingAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
-                    r => r.Header,
-                    new KeyEvidence(null, null)),
-                WriteMode.Put when cluster.Puts.IsOpen(cluster.Time.Now()) => ToWriteResult(
+                WriteAction.Put => ToWriteResult(
                     await client.PutAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
                     r => r.Header,
                     new KeyEvidence(_keyName, null)),
-                WriteMode.Put or WriteMode.Commit => ToWriteResult(
+                WriteAction.NoOp => ToWriteResult(
                     await client.CommitNoOpAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
                     r => r.Header,
                     new KeyEvidence(null, null)),
+                WriteAction.PutIfMissing => ToWriteResult(
+                    await client.PutIfMissingAsync(target, CreateNextValue(), connection, timeout, cancellationToken),
+                    r => r.Header,
+                    new KeyEvidence(null, null)),
+                WriteAction.ConditionalPut => await ConditionalPutAsync(client, connection, timeout, cancellationToken),
                 _ => throw new InvalidOperationException("write probes are disabled"),
             };
 
@@ -85,8 +84,8 @@ internal sealed class ProbeKeyClient(ClusterContext cluster, ByteString key)
             var isWritten = response.IsOk && response.Message.Succeeded;
             if (response.IsOk)
             {
-                Interlocked.Exchange(ref _modRevision, isWritten
-                    ? response.Message.Header?.Revision ?? 0 : GetModRevision(response.Message));
+                var modRevision = isWritten ? response.Message.Header?.Revision ?? 0 : GetModRevision(response.Message);
+                Interlocked.Exchange(ref _modRevision, modRevision);
             }
 
             // If the comparison failed, another exporter wrote first. Nothing was written, so the loop retries with the revision from the

@@ -27,9 +27,12 @@ internal abstract class ScheduledProbe(OperationState state, TickPace pace, Erro
         return scheduler.RunAsync(TickSchedule.Create(cluster.Time, pace.Interval, pace.Phase), cancellationToken);
     }
 
-    /// <summary>Runs one tick immediately, outside any schedule. Must not be combined with <see cref="RunAsync"/>.</summary>
-    public Task ProbeNowAsync(long tickNumber, CancellationToken cancellationToken) =>
-        ProbeAsync(new Tick(tickNumber, cluster.Time.Now()), cancellationToken);
+    /// <summary>
+    /// Runs the first tick immediately, outside any schedule. Like any first tick, it writes even during an alarm. Must not be combined
+    /// with <see cref="RunAsync"/>.
+    /// </summary>
+    public Task ProbeNowAsync(CancellationToken cancellationToken) =>
+        ProbeAsync(new Tick(Number: 0, cluster.Time.Now()), cancellationToken);
 
     /// <summary>Makes one attempt, and records its outcome and latency. Calls must not overlap.</summary>
     public async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)

@@ -43,6 +43,6 @@ internal static class TestDependencies
             position: 1,
             new ProbeTimetable(cluster.Name, endpointCount: 1, cluster.Probe.Interval),
             cluster,
-            new WriteGuard(cluster, () => []),
+            new WritePolicy(cluster, () => []),
             observer ?? DelegateObserver.None);
 }

@@ -79,7 +79,8 @@ public sealed class ConnectionValidationTests
         var member = new MemberTracker("a", context.Identity, new EndpointKindDetector("a:2379", static (_, _) => { }));
         var memberList = new MemberListProbe(connection, member, cluster.Probe.Timeout, context.Time);
         var unsupported = new UnsupportedOperations("a", context, member.KindDetector);
-        return (new EndpointRequests(context, new WriteGuard(context, () => [member]), member, memberList, unsupported), member, connection);
+        var writes = new WritePolicy(context, () => [member]);
+        return (new EndpointRequests(context, writes, member, memberList, unsupported), member, connection);
     }
 
     /// <summary>The client starts its timer after it has sent the request, so one step of the clock may come too early.</summary>

@@ -33,7 +33,7 @@ public sealed class ProbeKeyClientTests
             };
         };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time);
-        var probe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
+        var probe = new ProbeKeyClient(cluster, new WritePolicy(cluster, () => []), cluster.Keys.Cluster);
 
         async Task<long?> PutAsync() =>
             (await probe.ConditionalPutAsync(peer.Client, 1, cluster.Probe.Timeout, default)).Result.Response?.Revision;
@@ -53,7 +53,7 @@ public sealed class ProbeKeyClientTests
         await using var peer = await RecordingServer.StartAsync(time);
         peer.Handlers["Txn"] = _ => new TxnResponse { Header = new ResponseHeader { Revision = 1 } };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time);
-        var probe = new ProbeKeyClient(cluster, cluster.Keys.Cluster);
+        var probe = new ProbeKeyClient(cluster, new WritePolicy(cluster, () => []), cluster.Keys.Cluster);
         await peer.Client.StatusAsync(TimeSpan.FromSeconds(5), default);
 
         (await probe.ConditionalPutAsync(peer.Client, 1, cluster.Probe.Timeout, default)).Result.Failure.Should().Be(FailureReason.Other);

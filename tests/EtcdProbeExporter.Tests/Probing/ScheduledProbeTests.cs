@@ -63,7 +63,7 @@ public sealed class ScheduledProbeTests : IDisposable
             var sentAt = _time.Now();
             _time.Advance(TimeSpan.FromMilliseconds(milliseconds));
             _pendingResult.SetResult(new ProbeResult { Failure = failure, SentAt = sentAt, Duration = _time.Now() - sentAt });
-            await probe.ProbeNowAsync(0, CancellationToken.None);
+            await probe.ProbeNowAsync(CancellationToken.None);
         }
 
         probe.State.MinLatency.Should().Be(TimeSpan.FromMilliseconds(20));
@@ -129,7 +129,7 @@ public sealed class ScheduledProbeTests : IDisposable
         probe.State.GetSnapshot().IsFirstTickComplete.Should().BeFalse();
         _shouldRun = false;
 
-        await probe.ProbeNowAsync(0, CancellationToken.None);
+        await probe.ProbeNowAsync(CancellationToken.None);
 
         probe.State.GetSnapshot().IsFirstTickComplete.Should().BeTrue();
     }
@@ -240,7 +240,7 @@ public sealed class ScheduledProbeTests : IDisposable
                 Duration = TimeSpan.FromMilliseconds(i),
                 Response = new ResponseMetadata(1, 2, i, 4),
             });
-            await probe.ProbeNowAsync(i, CancellationToken.None);
+            await probe.ProbeNowAsync(CancellationToken.None);
 
             var recent = probe.State.GetRecentResults();
             recent.Select(p => p.Duration.TotalMilliseconds).Should().Equal(

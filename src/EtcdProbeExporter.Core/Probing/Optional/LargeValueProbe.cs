@@ -29,7 +29,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
 
     private readonly ClusterContext _cluster = endpoint.Cluster;
     private readonly ProbeKeyClient _key =
-        new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize, IsStoredOnce = true };
+        new(endpoint.Cluster, endpoint.Writes, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize, IsStoredOnce = true };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private Instant _nextAttemptAt;
     private volatile LargeValueResult? _latest;
@@ -95,11 +95,16 @@ internal sealed class LargeValueProbe(EndpointContext endpoint) : IOptionalProbe
     {
         var putResult = await _key.PutAsync(client, endpoint.Address.Label, _cluster.Probe.Timeout, cancellationToken);
         var lastResult = putResult.Succeeded ? await _key.GetLocalAsync(client, _cluster.Probe.Timeout, cancellationToken) : putResult;
+        if (lastResult.Succeeded)
+        {
+            return new Attempt(putResult, IsDropped: false);
+        }
 
         // A known cluster ID shows that the connection carried small requests before the large one.
         var isDropped = lastResult.Failure == FailureReason.Timeout && client.ObservedCluster is not null
             && await IsOnlyThisConnectionBlockedAsync(client, cancellationToken);
-        return new Attempt(putResult.Succeeded ? putResult : null, lastResult.Succeeded ? false : isDropped ? true : null);
+        ProbeResult? put = putResult.Succeeded ? putResult : null;
+        return new Attempt(put, isDropped ? true : null);
     }
 
     /// <summary>

@@ -9,10 +9,6 @@ namespace EtcdProbeExporter.Cli.Check;
 /// <param name="prober">A prober that is not running.</param>
 internal sealed class ProbeRound(ClusterProber prober)
 {
-    // The tick number determines the endpoint that the cluster probe tries first.
-    private const long FirstTick = 0;
-    private const long SecondTick = 1;
-
     private static readonly TimeSpan MaxPrerequisiteWait = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Probes every endpoint and the cluster.</summary>
@@ -20,11 +16,11 @@ internal sealed class ProbeRound(ClusterProber prober)
     public async Task RunAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
         var endpoints = prober.Endpoints;
-        prober.History.Start();
+        prober.Writes.BeginStartupHold();
         var statusTasks = endpoints.ToDictionary(e => e, e => ProbeStatusAsync(e, cancellationToken));
         await WaitBrieflyAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
-        var historyTask = CheckHistoryAsync(cancellationToken);
-        await WaitBrieflyAsync(historyTask, cancellationToken);
+        var revisionsTask = CheckRevisionsAsync(cancellationToken);
+        await WaitBrieflyAsync(revisionsTask, cancellationToken);
         await Task.WhenAll([.. endpoints.Select(CompleteEndpointAsync), ProbeClusterAsync(cancellationToken)]);
 
         // The cluster probe is outdated if it overlapped an election and the endpoint probes have since succeeded on a retry. It is also
@@ -39,10 +35,10 @@ internal sealed class ProbeRound(ClusterProber prober)
         }
 
         prober.ResultsFrozenAt = prober.Cluster.Pauses.GetUnpausedTime();
-        await historyTask;
-        if (!prober.History.HasQueried)
+        await revisionsTask;
+        if (!prober.RevisionCheck.HasQueried)
         {
-            await CheckHistoryAsync(cancellationToken); // A member that denies Status is identified only by the probes.
+            await CheckRevisionsAsync(cancellationToken); // A member that denies Status is identified only by the probes.
         }
 
         async Task CompleteEndpointAsync(EndpointProber endpoint)
@@ -80,17 +76,17 @@ internal sealed class ProbeRound(ClusterProber prober)
             // Without the member's metrics, only a read that no commit delays can show the network latency. See NetworkBaseline.
             if (prober.Cluster.MemberMetrics.Get(endpoint.Endpoint.Address.Label).Summary is null)
             {
-                await endpoint.Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(FirstTick, cancellationToken);
+                await endpoint.Probes.First(o => o.Operation == ProbeOperation.Get).ProbeNowAsync(cancellationToken);
             }
 
-            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
+            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(cancellationToken)));
         }
     }
 
     private static Task ProbeStatusAsync(EndpointProber endpoint, CancellationToken cancellationToken)
     {
         endpoint.Endpoint.Expiry.Disable();
-        return endpoint.Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(FirstTick, cancellationToken);
+        return endpoint.Probes.First(o => o.Operation == ProbeOperation.Status).ProbeNowAsync(cancellationToken);
     }
 
     /// <summary>
@@ -104,12 +100,12 @@ internal sealed class ProbeRound(ClusterProber prober)
         var dataProbes = endpoint.Probes.RemoveAll(o => o.Operation == ProbeOperation.Status);
         Task[] others =
             [endpoint.Endpoint.MemberList.PollAsync(cancellationToken), endpoint.DetectGatewayAsync(cancellationToken), statusTask];
-        await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)), .. others]);
+        await Task.WhenAll([.. dataProbes.Select(o => o.ProbeNowAsync(cancellationToken)), .. others]);
 
         // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
         if (dataProbes.Any(o => o.State.Last?.Failure is FailureReason.NoLeader or FailureReason.LeaderChanged))
         {
-            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
+            await Task.WhenAll(endpoint.Probes.Select(o => o.ProbeNowAsync(cancellationToken)));
             return;
         }
 
@@ -120,21 +116,21 @@ internal sealed class ProbeRound(ClusterProber prober)
         foreach (var probe in endpoint.Probes.Where(o => o.State.Last is { Succeeded: true }
             || (isLoggedIn && o.State.Last?.Failure == FailureReason.Unauthenticated)))
         {
-            await probe.ProbeNowAsync(FirstTick, cancellationToken);
+            await probe.ProbeNowAsync(cancellationToken);
         }
 
         await optionalTask;
     }
 
-    /// <summary>Checks the probe history within one probe timeout. Without a result, the round's writes remain no-ops.</summary>
-    private async Task CheckHistoryAsync(CancellationToken cancellationToken)
+    /// <summary>Checks the old revisions within one probe timeout. Without a result, the round's writes remain no-ops.</summary>
+    private async Task CheckRevisionsAsync(CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(prober.Cluster.Probe.Timeout, prober.Cluster.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
             await prober.Cluster.CreateErrorBoundary(ExporterComponent.Probe, "history check")
-                .RunAsync(prober.History.CheckAsync, linked.Token);
+                .RunAsync(prober.RevisionCheck.CheckAsync, linked.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -142,7 +138,7 @@ internal sealed class ProbeRound(ClusterProber prober)
         }
     }
 
-    // A member's status and the probe history determine which other requests may be sent. The wait is short so that a hung member does not
+    // A member's status and the old revisions determine which other requests may be sent. The wait is short so that a hung member does not
     // delay the other probes by a full timeout.
     private Task<Task> WaitBrieflyAsync(Task prerequisite, CancellationToken cancellationToken) =>
         Task.WhenAny(prerequisite, Task.Delay(MaxPrerequisiteWait, prober.Cluster.Time, cancellationToken));
@@ -154,10 +150,10 @@ internal sealed class ProbeRound(ClusterProber prober)
     private async Task ProbeClusterAsync(CancellationToken cancellationToken)
     {
         prober.ClusterProbeExpiry.Disable();
-        await Task.WhenAll(prober.ClusterProbes.Select(o => o.ProbeNowAsync(FirstTick, cancellationToken)));
+        await Task.WhenAll(prober.ClusterProbes.Select(o => o.ProbeNowAsync(cancellationToken)));
         foreach (var probe in prober.ClusterProbes.Where(o => o.State.Last is { Succeeded: true }))
         {
-            await probe.ProbeNowAsync(SecondTick, cancellationToken);
+            await probe.ProbeSecondTickNowAsync(cancellationToken);
         }
     }
 }

@@ -64,11 +64,11 @@ public sealed class CpuThrottlingTrackerTests
             },
         };
 
-        await probe.ProbeNowAsync(0, CancellationToken.None);
+        await probe.ProbeNowAsync(CancellationToken.None);
         throttled = TimeSpan.FromMilliseconds(80);
-        await probe.ProbeNowAsync(1, CancellationToken.None);
+        await probe.ProbeNowAsync(CancellationToken.None);
         throttled = TimeSpan.Zero;
-        await probe.ProbeNowAsync(2, CancellationToken.None);
+        await probe.ProbeNowAsync(CancellationToken.None);
 
         var counted = events.OfType<ProbeEvent.Finished>();
         counted.Select(e => (ProbeCounters.Attempts(e).Count(), ProbeCounters.Failures(e).Count(), ProbeCounters.Durations(e).Count()))

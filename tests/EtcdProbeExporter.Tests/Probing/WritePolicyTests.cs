@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
@@ -8,7 +9,7 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Probing;
 
-public sealed class WriteGuardTests
+public sealed class WritePolicyTests
 {
     [Theory]
     [InlineData(949, 1000, null)]
@@ -17,7 +18,7 @@ public sealed class WriteGuardTests
     [InlineData(2000, 0, null)] // etcd does not report the quota before 3.6.
     internal void Writes_are_skipped_from_95_percent_of_the_quota(long size, long quota, SkipReason? expected)
     {
-        WriteGuard.GetSkipReason(CreateStatus(size, quota), metrics: null, tick: 3).Should().Be(expected);
+        Decide(CreateStatus(size, quota), tick: 3).SkipReason.Should().Be(expected);
     }
 
     [Fact]
@@ -31,10 +32,10 @@ public sealed class WriteGuardTests
         cluster.MemberMetrics.Register(label);
         cluster.MemberMetrics.Add(label, new MemberMetricsSample(time.Now(), false, 0) { QuotaBytes = 1000 });
 
-        endpoint.Writes.GetSkipReason(endpoint.Member, 1).Should().Be(SkipReason.QuotaGuard);
+        endpoint.Writes.DecideUnscheduled(endpoint.Member).SkipReason.Should().Be(SkipReason.QuotaGuard);
 
         time.Advance(MemberMetricsSummary.Lifetime * 2);
-        endpoint.Writes.GetSkipReason(endpoint.Member, 1).Should().BeNull("the quota may have been raised");
+        endpoint.Writes.DecideUnscheduled(endpoint.Member).SkipReason.Should().BeNull("the quota may have been raised");
     }
 
     [Theory]
@@ -49,7 +50,9 @@ public sealed class WriteGuardTests
         own.Member.RecordStatus(new StatusSample(own.Address.Label, CreateStatus(950, quota: 4000), time.Now(), time.Now()));
         other.Member.RecordStatus(new StatusSample(other.Address.Label, CreateStatus(950, otherQuota), time.Now(), time.Now()));
 
-        new WriteGuard(cluster, () => [own.Member, other.Member]).GetSkipReason(own.Member, tick: 3).Should().Be(expected);
+        var policy = new WritePolicy(cluster, () => [own.Member, other.Member]);
+
+        policy.DecideForEndpoint(own.Member, new Tick(3, time.Now())).SkipReason.Should().Be(expected);
     }
 
     [Theory]
@@ -57,17 +60,43 @@ public sealed class WriteGuardTests
     [InlineData("alarm:CORRUPT ")]
     public void Every_tenth_write_is_sent_during_an_alarm(string error)
     {
-        var used = Enumerable.Range(0, 30).Where(tick => WriteGuard.GetSkipReason(CreateStatus(1, 0, error), null, tick) is null);
+        var used = Enumerable.Range(0, 30).Where(tick => Decide(CreateStatus(1, 0, error), tick).Action == WriteAction.Put);
 
         used.Should().Equal(0, 10, 20);
-        WriteGuard.GetSkipReason(CreateStatus(1, 0, error), null, 1).Should().Be(SkipReason.Alarm);
+        Decide(CreateStatus(1, 0, error), tick: 1).SkipReason.Should().Be(SkipReason.Alarm);
     }
 
     [Fact]
     public void Writes_are_allowed_without_a_status_or_an_alarm()
     {
-        WriteGuard.GetSkipReason(status: null, null, 1).Should().BeNull();
-        WriteGuard.GetSkipReason(CreateStatus(1, 0, "etcdserver: no leader"), null, 1).Should().BeNull();
+        Decide(status: null, tick: 1).Action.Should().Be(WriteAction.Put);
+        Decide(CreateStatus(1, 0, "etcdserver: no leader"), tick: 1).Action.Should().Be(WriteAction.Put);
+    }
+
+    [Theory]
+    [InlineData(WriteMode.None, true, false, WriteAction.Skip, WriteReason.WritesDisabled)]
+    [InlineData(WriteMode.Commit, false, true, WriteAction.NoOp, WriteReason.CommitMode)]
+    [InlineData(WriteMode.Put, false, true, WriteAction.ConditionalPut, WriteReason.NotEtcd)]
+    [InlineData(WriteMode.Put, true, true, WriteAction.PutIfMissing, WriteReason.StoredOnce)]
+    [InlineData(WriteMode.Put, true, false, WriteAction.NoOp, WriteReason.StartupHold)]
+    internal void Startup_hold_replaces_only_plain_puts(
+        WriteMode mode, bool isEtcd, bool isStoredOnce, WriteAction action, WriteReason reason)
+    {
+        var configuration = ClusterConfiguration.Default with { Probe = new() { Write = mode } };
+        var policy = new WritePolicy(TestDependencies.CreateClusterContext(configuration, new ManualTimeProvider()), () => []);
+
+        policy.BeginStartupHold();
+
+        policy.DecideRequest(isEtcd, isStoredOnce).Should().Be(new WriteDecision(action, reason));
+    }
+
+    private static WriteDecision Decide(MemberStatus? status, long tick)
+    {
+        var time = new ManualTimeProvider();
+        using var endpoint =
+            TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(ClusterConfiguration.Default, time));
+        endpoint.Member.RecordStatus(status is null ? null : new StatusSample(endpoint.Address.Label, status, time.Now(), time.Now()));
+        return endpoint.Writes.DecideForEndpoint(endpoint.Member, new Tick(tick, time.Now()));
     }
 
     private static MemberStatus CreateStatus(long size, long quota, params string[] errors) => MemberStatus.From(new StatusResponse

@@ -7,19 +7,16 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
-/// Keeps the probes from filling the database of a cluster that is not compacted, which is etcd's default. The guard closes the cluster's
-/// <see cref="PutGate"/> while the history of the probe keys exceeds a tenth of the quota.
+/// Periodically measures whether the old revisions of the probe keys exceed a tenth of the quota, and reports the result to the
+/// <see cref="WritePolicy"/>. They accumulate in a cluster that is not compacted, which is etcd's default.
 /// </summary>
 /// <remarks>
-/// The history is measured in etcd, so all exporters reach the same decision, also after a restart. A failed check changes nothing. Checks
+/// The revisions are measured in etcd, so all exporters get the same result, also after a restart. A failed check reports nothing. Checks
 /// must not overlap.
 /// </remarks>
 /// <param name="getEndpoints">Returns the endpoints that are currently probed.</param>
-internal sealed partial class RevisionGuard(ClusterContext cluster, Func<IEnumerable<EndpointContext>> getEndpoints)
+internal sealed partial class RevisionCheck(ClusterContext cluster, WritePolicy writes, Func<IEnumerable<EndpointContext>> getEndpoints)
 {
-    /// <summary>etcd's default quota (server/storage/quota.go, DefaultQuotaBytes). It is assumed if no member reports its own.</summary>
-    public const long DefaultQuota = 2L << 30;
-
     private const int QuotaDivisor = 10;
 
     /// <summary>The lowest quota that is considered while the members' metrics are still to be fetched.</summary>
@@ -33,37 +30,18 @@ internal sealed partial class RevisionGuard(ClusterContext cluster, Func<IEnumer
     private static readonly TimeSpan MaxCheckInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan StartupCheckInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// How long puts are held back for the first decision. Otherwise, a crash loop or a periodic <c>check</c> would add revisions forever.
-    /// </summary>
-    private static readonly TimeSpan MaxStartupHold = TimeSpan.FromSeconds(30);
-
     private readonly RevisionMeter _meter = new(cluster.Keys, cluster.Probe.ValueSize);
     private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-    private volatile ExcessRevisions? _excess;
-    private Instant _heldUntil;
-    private bool _isDecided;
+    private bool _hasReported;
     private bool _needsQuota;
     private int _failureCount;
 
     /// <summary>Whether a check has sent a request. That needs an endpoint that has responded as etcd.</summary>
     public bool HasQueried { get; private set; }
 
-    /// <summary>The history because of which puts are paused, or null if they are not.</summary>
-    public ExcessRevisions? Excess => _excess;
-
     private TimeSpan CheckInterval => (cluster.Probe.Interval * TicksPerCheck).AtMost(MaxCheckInterval);
 
-    private bool IsHolding => !_isDecided && cluster.Time.Now() < _heldUntil;
-
-    /// <summary>Holds back puts until the first decision. Call this before the first probe.</summary>
-    public void Start()
-    {
-        _heldUntil = cluster.Time.Now() + MaxStartupHold;
-        cluster.Puts.CloseUntil(_heldUntil);
-    }
-
-    /// <summary>Measures the history, and opens or closes the gate. Returns the delay until the next check.</summary>
+    /// <summary>Measures the old revisions and reports them. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
         // Only etcd reports a member ID. kine compacts on its own, and has no quota.
@@ -72,31 +50,35 @@ internal sealed partial class RevisionGuard(ClusterContext cluster, Func<IEnumer
 
         // The last sample counts however old it is, so that a failed fetch does not change the limit.
         var quota = members.Min(e => DatabaseQuota.Find(e.Status, e.Member.GetMetrics(cluster.MemberMetrics).Summary));
-        var isQuotaPending = quota is null && IsHolding && members.Exists(IsAwaitingMetrics);
+        var isQuotaPending = quota is null && writes.IsInStartupHold && members.Exists(IsAwaitingMetrics);
         if (cluster.Probe.Write != WriteMode.Put || usable.Count == 0 || (isQuotaPending && _needsQuota))
         {
-            return _isDecided ? CheckInterval : StartupCheckInterval; // No request was sent, so polling is free.
+            return _hasReported ? CheckInterval : StartupCheckInterval; // No request was sent, so polling is free.
         }
 
-        // A database is no larger than its quota, so a small history is within the limit whatever the metrics will show.
-        var assumed = quota ?? (isQuotaPending ? Math.Max(MinQuota, members.Max(e => e.Status?.DbSize) ?? 0) : DefaultQuota);
-        if (await MeasureAsync(usable[_failureCount % usable.Count], assumed / QuotaDivisor, cancellationToken) is { } history)
+        var limit = (quota ?? AssumeQuota(members, isQuotaPending)) / QuotaDivisor;
+        var endpoint = usable[_failureCount % usable.Count]; // Each failure moves on to the next endpoint.
+        if (await MeasureAsync(endpoint, limit, cancellationToken) is { } revisions)
         {
-            var isExcessive = history.Bytes > assumed / QuotaDivisor;
+            var isExcessive = revisions.Bytes > limit;
             _needsQuota = isExcessive && isQuotaPending;
             if (!_needsQuota)
             {
-                Decide(isExcessive ? new ExcessRevisions(history, quota) : null);
+                Report(isExcessive ? new ExcessRevisions(revisions, quota) : null);
             }
         }
 
-        return IsHolding ? StartupCheckInterval : CheckInterval;
+        return writes.IsInStartupHold ? StartupCheckInterval : CheckInterval;
     }
+
+    // A database is no larger than its quota, so a few revisions are within the limit whatever the metrics will show.
+    private static long AssumeQuota(List<EndpointContext> members, bool isQuotaPending) =>
+        isQuotaPending ? Math.Max(MinQuota, members.Max(e => e.Status?.DbSize) ?? 0) : DatabaseQuota.Default;
 
     private bool IsAwaitingMetrics(EndpointContext endpoint) =>
         endpoint.Kind is EndpointKind.Member or null && cluster.MemberMetrics.Get(endpoint.Address.Label).LastRequestedAt is null;
 
-    /// <summary>Returns the history, or null if it could not be measured.</summary>
+    /// <summary>Returns the old revisions, or null if they could not be measured.</summary>
     private async Task<ProbeRevisions?> MeasureAsync(EndpointContext endpoint, long limit, CancellationToken cancellationToken)
     {
         HasQueried = true;
@@ -125,22 +107,14 @@ internal sealed partial class RevisionGuard(ClusterContext cluster, Func<IEnumer
         return null;
     }
 
-    private void Decide(ExcessRevisions? excess)
+    private void Report(ExcessRevisions? excess)
     {
-        var wasPaused = _excess is not null;
-        (_excess, _isDecided) = (excess, true);
-        if (excess is null)
-        {
-            cluster.Puts.Open();
-        }
-        else
-        {
-            cluster.Puts.Close();
-        }
-
+        var wasPaused = writes.ExcessRevisions is not null;
+        writes.ReportRevisions(excess);
+        _hasReported = true;
         if (excess is not null && !wasPaused)
         {
-            Log.PutsPaused(_logger, cluster.Name, excess.History.Bytes, excess.Quota ?? DefaultQuota);
+            Log.PutsPaused(_logger, cluster.Name, excess.Revisions.Bytes, excess.Quota ?? DatabaseQuota.Default);
         }
         else if (excess is null && wasPaused)
         {
@@ -161,6 +135,6 @@ internal sealed partial class RevisionGuard(ClusterContext cluster, Func<IEnumer
     }
 }
 
-/// <summary>A probe history that exceeds its share of the quota.</summary>
-/// <param name="Quota">The lowest quota of the members, or null if <see cref="RevisionGuard.DefaultQuota"/> was assumed.</param>
-internal sealed record ExcessRevisions(ProbeRevisions History, long? Quota);
+/// <summary>Old revisions of the probe keys that exceed their share of the quota.</summary>
+/// <param name="Quota">The lowest quota of the members, or null if <see cref="DatabaseQuota.Default"/> was assumed.</param>
+internal sealed record ExcessRevisions(ProbeRevisions Revisions, long? Quota);

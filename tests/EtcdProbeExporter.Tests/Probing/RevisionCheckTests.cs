@@ -9,8 +9,8 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Probing;
 
-/// <summary>Tests the limit on the probes' history against a model of etcd. The integration tests cover real members.</summary>
-public sealed class RevisionGuardTests : IAsyncLifetime
+/// <summary>Tests the limit on the probes' old revisions against a model of etcd. The integration tests cover real members.</summary>
+public sealed class RevisionCheckTests : IAsyncLifetime
 {
     private const string ClusterKey = "/etcd-probe/cluster";
 
@@ -24,8 +24,8 @@ public sealed class RevisionGuardTests : IAsyncLifetime
     private readonly SimulatedKeyspace _keys = new();
     private RecordingServer _server = null!;
     private EndpointContext _endpoint = null!;
-    private RevisionGuard _guard = null!;
-    private long _statusQuota = RevisionGuard.DefaultQuota;
+    private RevisionCheck _check = null!;
+    private long _statusQuota = DatabaseQuota.Default;
     private int _putCount;
 
     public async Task InitializeAsync()
@@ -66,8 +66,8 @@ public sealed class RevisionGuardTests : IAsyncLifetime
             peakBytes = Math.Max(peakBytes, (_keys.Revision - _keys.CompactRevision) * BytesPerPut);
         }
 
-        ((double)peakBytes / RevisionGuard.DefaultQuota).Should().BeInRange(0.09, 0.115);
-        ((double)(_keys.Revision - _keys.CompactRevision) * BytesPerPut / RevisionGuard.DefaultQuota).Should().BeGreaterThan(0.09);
+        ((double)peakBytes / DatabaseQuota.Default).Should().BeInRange(0.09, 0.115);
+        ((double)(_keys.Revision - _keys.CompactRevision) * BytesPerPut / DatabaseQuota.Default).Should().BeGreaterThan(0.09);
     }
 
     [Fact]
@@ -111,18 +111,18 @@ public sealed class RevisionGuardTests : IAsyncLifetime
         _keys.Put(ClusterKey, 2 * TooMany);
         await StartExporterAsync();
         (await CheckAndPutAsync()).Should().BeFalse();
-        _guard.Excess!.History.CompactRevision.Should().BeNull();
+        _endpoint.Writes.ExcessRevisions!.Revisions.CompactRevision.Should().BeNull();
 
         _keys.CompactRevision = 123_456;
         (await CheckAndPutAsync()).Should().BeFalse();
-        _guard.Excess!.History.CompactRevision.Should().Be(123_456);
+        _endpoint.Writes.ExcessRevisions!.Revisions.CompactRevision.Should().Be(123_456);
 
         _keys.Delete(ClusterKey);
         (await CheckAndPutAsync()).Should().BeFalse("a delete frees no space");
 
         _keys.CompactRevision = _keys.Revision;
         (await CheckAndPutAsync()).Should().BeTrue();
-        _guard.Excess.Should().BeNull();
+        _endpoint.Writes.ExcessRevisions.Should().BeNull();
     }
 
     [Theory]
@@ -150,7 +150,7 @@ public sealed class RevisionGuardTests : IAsyncLifetime
         _time.Advance(TimeSpan.FromSeconds(30));
 
         (await CheckAndPutAsync()).Should().BeTrue();
-        _guard.Excess.Should().BeNull();
+        _endpoint.Writes.ExcessRevisions.Should().BeNull();
     }
 
     [Theory]
@@ -164,7 +164,7 @@ public sealed class RevisionGuardTests : IAsyncLifetime
         _keys.Put(ClusterKey, puts);
         await StartExporterAsync();
         (await CheckAndPutAsync()).Should().BeFalse();
-        _guard.Excess.Should().BeNull("nothing is reported before the quota is known");
+        _endpoint.Writes.ExcessRevisions.Should().BeNull("nothing is reported before the quota is known");
 
         _endpoint.Cluster.MemberMetrics.Add(
             _endpoint.Address.Label, new MemberMetricsSample(_time.Now(), false, 0) { QuotaBytes = quota });
@@ -180,7 +180,7 @@ public sealed class RevisionGuardTests : IAsyncLifetime
         _server.Handlers["Status"] = _ => new StatusResponse { Header = new ResponseHeader() };
         await StartExporterAsync();
 
-        await _guard.CheckAsync(default);
+        await _check.CheckAsync(default);
 
         CountReads().Should().Be(0);
     }
@@ -199,8 +199,8 @@ public sealed class RevisionGuardTests : IAsyncLifetime
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default, _time);
         _endpoint = TestDependencies.CreateEndpointContext(cluster, EndpointAddress.Parse(_server.Address.Authority, false).Address);
         cluster.MemberMetrics.Register(_endpoint.Address.Label);
-        _guard = new RevisionGuard(cluster, () => [_endpoint]);
-        _guard.Start();
+        _check = new RevisionCheck(cluster, _endpoint.Writes, () => [_endpoint]);
+        _endpoint.Writes.BeginStartupHold();
         await SendAsync(ProbeOperation.Status);
     }
 
@@ -208,7 +208,7 @@ public sealed class RevisionGuardTests : IAsyncLifetime
     private async Task<bool> CheckAndPutAsync()
     {
         var before = _putCount;
-        await _guard.CheckAsync(default);
+        await _check.CheckAsync(default);
         (await SendAsync(ProbeOperation.Put)).Succeeded.Should().BeTrue();
         return _putCount > before;
     }
