@@ -57,7 +57,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         _outcomeLogger = new ProbeOutcomeLogger(cluster.Name, cluster.LoggerFactory);
         Prober = new ClusterProber(cluster, this, probes.Endpoint);
         Sampler = new MemberMetricsSampler(cluster);
-        _collectors = [.. probes.Cluster.Select(create => create(this))];
+        _collectors = [.. probes.Collectors.Select(create => create(this))];
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
         _latest = Evaluate(); // A state must be available before the first probe completes.
@@ -78,7 +78,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             Prober.AddDiscovered(address);
         }
 
-        _collectors.ForEach(probe => probe.ContinueFrom(previous));
+        _collectors.ForEach(collector => collector.ContinueFrom(previous));
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>
@@ -88,7 +88,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
         _loops.Add(Cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), Prober.RunAsync);
         ProbeScheduler.AddPeriodicTask(_loops, Cluster.CreateErrorBoundary(ExporterComponent.Evaluation, "evaluation"),
             new(_timing.Interval, phase), RunEvaluationAsync, _time, Cluster.Pauses);
-        _collectors.ForEach(probe => probe.AddLoops(_loops, phase));
+        _collectors.ForEach(collector => collector.AddLoops(_loops, phase));
         return _loops.RunAsync(cancellationToken);
     }
 
@@ -108,7 +108,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     /// <inheritdoc cref="ClusterEvaluator.NeedsStatusRefresh"/>
     public bool NeedsStatusRefresh => _evaluator.NeedsStatusRefresh;
 
-    public T GetProbe<T>()
+    public T GetCollector<T>()
         where T : IEvidenceCollector => _collectors.OfType<T>().Single();
 
     /// <inheritdoc cref="ClusterEvaluator.ReportViolation"/>
@@ -139,7 +139,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             _loops.AddOnce(Sampler.CreateErrorBoundary(endpoint), token => Sampler.SampleAsync(endpoint, token));
         }
 
-        _collectors.ForEach(probe => probe.StartFollowUps(_loops, state));
+        _collectors.ForEach(collector => collector.StartFollowUps(_loops, state));
         var discovery = Cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery");
         await discovery.RunAsync(_ => DiscoverAsync(state), cancellationToken);
         discovery.Run(() =>
@@ -201,7 +201,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
     private ClusterState CreateState(ClusterSnapshot probes)
     {
         var now = _time.Now();
-        var endpoints = probes.Endpoints.Select(endpoint => _collectors.Aggregate(Sampler.Attach(endpoint, now), (e, p) => p.Attach(e)));
+        var endpoints = probes.Endpoints.Select(endpoint => AttachEvidence(endpoint, now));
         var evaluated = _evaluator.Evaluate(probes with { Endpoints = [.. endpoints] }, now);
         var state = evaluated with
         {
@@ -212,8 +212,11 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             CredentialErrors = Cluster.Credentials.Errors,
             ThrottledRatio = Cluster.Pauses.Throttling.GetThrottledFraction(),
         };
-        return _collectors.Aggregate(state, (current, probe) => probe.Attach(current));
+        return _collectors.Aggregate(state, (current, collector) => collector.Attach(current));
     }
+
+    private EndpointSnapshot AttachEvidence(EndpointSnapshot endpoint, Instant now) =>
+        _collectors.Aggregate(Sampler.Attach(endpoint, now), (current, collector) => collector.Attach(current));
 
     /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>
     public async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(ClusterState state)

@@ -72,7 +72,7 @@ internal sealed class HashProbe(
         }
     }
 
-    void IEvidenceCollector.ContinueFrom(ClusterMonitor previous) => ContinueFrom(previous.GetProbe<HashProbe>());
+    void IEvidenceCollector.ContinueFrom(ClusterMonitor previous) => ContinueFrom(previous.GetCollector<HashProbe>());
 
     public ClusterState Attach(ClusterState state) => state with { HashComparison = Update(state) };
 

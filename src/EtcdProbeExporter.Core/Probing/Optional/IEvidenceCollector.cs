@@ -5,12 +5,12 @@ using EtcdProbeExporter.Monitoring;
 namespace EtcdProbeExporter.Probing.Optional;
 
 /// <summary>
-/// A probe that concerns the whole cluster or that an evaluation triggers, and is listed in an <see cref="OptionalProbeCatalog"/>. It
-/// implements only the methods that it needs.
+/// Collects evidence that concerns the whole cluster or that an evaluation calls for, such as data hashes or the age of backups. A
+/// collector is listed in an <see cref="OptionalProbeCatalog"/>, and implements only the methods that it needs.
 /// </summary>
 internal interface IEvidenceCollector
 {
-    /// <summary>Adds the probe's background loops.</summary>
+    /// <summary>Adds the collector's background loops.</summary>
     /// <param name="phase">The point in the interval at which the cluster is evaluated, from 0 to 1.</param>
     void AddLoops(LoopGroup loops, double phase)
     {
@@ -21,10 +21,10 @@ internal interface IEvidenceCollector
     {
     }
 
-    /// <summary>Returns the endpoint with the probe's results, before it is evaluated.</summary>
+    /// <summary>Returns the endpoint with the collector's results, before it is evaluated.</summary>
     EndpointSnapshot Attach(EndpointSnapshot endpoint) => endpoint;
 
-    /// <summary>Returns the evaluated state with the probe's results. It is called once per evaluation.</summary>
+    /// <summary>Returns the evaluated state with the collector's results. It is called once per evaluation.</summary>
     ClusterState Attach(ClusterState state) => state;
 
     /// <inheritdoc cref="ClusterMonitor.ContinueFrom"/>

@@ -9,9 +9,9 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// <see cref="ProbeTimetable"/> and its failure reasons in <see cref="Metrics.ValidLabelSets"/>.
 /// </remarks>
 /// <param name="Endpoint">The probes that run on each endpoint.</param>
-/// <param name="Cluster">Creates each probe that runs once for the cluster. The monitor has no state yet at that time.</param>
+/// <param name="Collectors">Creates each evidence collector of the cluster. The monitor has no state yet at that time.</param>
 internal sealed record OptionalProbeCatalog(
-    IReadOnlyList<OptionalProbeRegistration> Endpoint, IReadOnlyList<Func<ClusterMonitor, IEvidenceCollector>> Cluster)
+    IReadOnlyList<OptionalProbeRegistration> Endpoint, IReadOnlyList<Func<ClusterMonitor, IEvidenceCollector>> Collectors)
 {
     private static readonly OptionalProbeRegistration[] CoreEndpointProbes =
     [

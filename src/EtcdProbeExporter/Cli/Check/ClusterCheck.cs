@@ -47,7 +47,7 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
     {
         var startedAt = _time.Now();
         var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
-            .RunAsync(monitor.GetProbe<BackupProbe>().CheckAsync, cancellationToken);
+            .RunAsync(monitor.GetCollector<BackupProbe>().CheckAsync, cancellationToken);
         await SampleAndProbeAsync(Latest.Probes.Endpoints, () => _round.RunAsync(onEndpointCompleted, cancellationToken));
         var candidates = monitor.GetDueCandidates(monitor.Evaluate());
         var checks = Task.WhenAll(candidates.Select(address => monitor.CheckCandidateAsync(address, cancellationToken)));
@@ -88,7 +88,7 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
     /// <returns>The updated state, and the number of members that returned a hash.</returns>
     public async Task<(ClusterState State, int MemberCount)> CompareHashesAsync(CancellationToken cancellationToken)
     {
-        var memberCount = await monitor.GetProbe<HashProbe>().CompareAsync(cancellationToken);
+        var memberCount = await monitor.GetCollector<HashProbe>().CompareAsync(cancellationToken);
         monitor.Evaluate();
         return (Latest, memberCount);
     }
@@ -119,7 +119,7 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
     /// </summary>
     private async Task CollectEvidenceAsync(CancellationToken cancellationToken)
     {
-        var handshakes = monitor.GetProbe<PeerPortProbe>().RunOnceAsync(monitor.Evaluate(), cancellationToken);
+        var handshakes = monitor.GetCollector<PeerPortProbe>().RunOnceAsync(monitor.Evaluate(), cancellationToken);
         for (var recheck = 0; recheck < MaxRechecks && monitor.NeedsStatusRefresh; recheck++)
         {
             await monitor.RecheckAsync(cancellationToken);

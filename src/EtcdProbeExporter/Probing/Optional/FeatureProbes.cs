@@ -12,7 +12,7 @@ internal static class FeatureProbes
             new(endpoint => new WatchStarvationProbe(endpoint)) { IsEnabled = options => options.WatchLoadPrefix is { Length: > 0 } },
         ],
         [
-            .. OptionalProbeCatalog.Core.Cluster,
+            .. OptionalProbeCatalog.Core.Collectors,
             monitor => new PeerPortProbe(monitor.Cluster),
             monitor => new PeerTrafficProbe(monitor.Cluster),
             monitor => new BackupProbe(monitor.Cluster, FileGlob.Find),
