@@ -27,6 +27,23 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
     public static bool IsOwnAddress(string authority, IReadOnlyList<ClusterMember>? members) =>
         members?.Count(member => member.Advertises(authority)) == 1;
 
+    /// <summary>
+    /// Returns whether several members advertise the address, so that it can reach any of them. Bitnami's chart advertises its Service.
+    /// </summary>
+    public static bool IsLoadBalancerAddress(EndpointAddress address, IReadOnlyList<ClusterMember>? members)
+    {
+        var advertisers = members?.Where(member => member.Advertises(address.Authority)).ToList();
+        if (advertisers is null || advertisers.Count <= 1)
+        {
+            return false;
+        }
+
+        // A loopback address reaches only the local member, unless all of these members have other loopback addresses and therefore run
+        // on one host.
+        return !address.IsLoopback
+            || advertisers.TrueForAll(member => member.ClientUrls.Count > 1 && member.ClientUrls.All(EndpointAddress.IsLoopbackUrl));
+    }
+
     public static ClusterMember From(Member member) => new(
         member.ID, UntrustedText.Sanitize(member.Name, UntrustedText.MaxNameLength), LimitUrls(member.ClientURLs), member.IsLearner)
     {

@@ -71,14 +71,14 @@ internal sealed record ClusterState(
     public double ThrottledRatio { get; init; }
 
     /// <summary>
-    /// The number of members that are not probed because the member list exceeds <see cref="MemberDiscovery.MaxDiscoveredEndpoints"/>.
+    /// The number of members that are not probed because the member list exceeds <see cref="Monitoring.MemberDiscovery.MaxDiscoveredEndpoints"/>.
     /// </summary>
     public int MembersOverDiscoveryLimit { get; init; }
 
     /// <summary>Whether endpoints are discovered from the member list.</summary>
     public bool UsesDiscovery { get; init; }
 
-    /// <inheritdoc cref="MemberDiscovery.FindProblem"/>
+    /// <inheritdoc cref="Monitoring.MemberDiscovery.FindProblem"/>
     public string? DiscoveryProblem { get; init; }
 
     /// <summary>Whether the state is the result of a one-off check, whose endpoints no alert sees.</summary>

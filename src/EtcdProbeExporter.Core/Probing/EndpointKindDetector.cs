@@ -120,7 +120,8 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
                 return;
             }
 
-            (previous, current) = (_kind, kind);
+            previous = _kind;
+            current = kind;
             _kind = kind;
         }
 
@@ -145,9 +146,7 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
             return EndpointKind.Proxy;
         }
 
-        // A load balancer remains one, even if it keeps to one member or the members that it reached are removed.
-        var wasGateway = _kind == EndpointKind.Gateway || CountReached(_peers) > 1;
-        if (wasGateway && !ClusterMember.IsOwnAddress(authority, _members))
+        if (RemainsGateway(_members))
         {
             return EndpointKind.Gateway;
         }
@@ -156,11 +155,29 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
         return HasIdReappeared() || CountReached(_members) > 1 ? EndpointKind.Gateway : EndpointKind.Member;
     }
 
+    /// <summary>A load balancer remains one, even if it keeps to one member or the members that it reached are removed.</summary>
+    private bool RemainsGateway(IReadOnlyList<ClusterMember> members)
+    {
+        var wasGateway = _kind == EndpointKind.Gateway || CountReached(_peers) > 1;
+        return wasGateway && !ClusterMember.IsOwnAddress(authority, members);
+    }
+
     private int CountReached(IReadOnlyList<ClusterMember> members) => members.Count(m => _observations.Exists(s => s.MemberId == m.Id));
 
-    private bool HasIdReappeared() => _observations.Where(
-        (s, i) => i > 1 && s.MemberId != _observations[i - 1].MemberId && _observations.Take(i - 1).Any(e => e.MemberId == s.MemberId))
-        .Any();
+    /// <summary>Returns whether a connection reached an earlier member again, after another had reached a different one.</summary>
+    private bool HasIdReappeared()
+    {
+        for (var i = 2; i < _observations.Count; i++)
+        {
+            var id = _observations[i].MemberId;
+            if (id != _observations[i - 1].MemberId && _observations.Take(i - 1).Any(earlier => earlier.MemberId == id))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private readonly record struct Observation(int Connection, ulong MemberId, bool HasMemberChanged);
 }

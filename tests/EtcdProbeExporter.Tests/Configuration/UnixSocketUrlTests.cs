@@ -2,7 +2,7 @@ using System.Text;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;

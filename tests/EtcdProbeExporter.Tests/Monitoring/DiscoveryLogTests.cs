@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Tests.Common;
 

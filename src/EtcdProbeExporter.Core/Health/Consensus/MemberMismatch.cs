@@ -59,8 +59,7 @@ internal sealed record MemberMismatch
         {
             ForeignCluster = [.. responding.Where(e => e.Metadata!.ClusterId != mainClusterId).Select(e => e.Label)],
             RepeatedMember = repeated,
-            DuplicateMember = repeated.Count == 0 ? []
-                : FindRepeated(direct.Where(e => !SharedAddresses.IsLoadBalancer(e.Probes.Address, list))),
+            DuplicateMember = repeated.Count == 0 ? [] : FindRepeated(direct.Where(e => !IsLoadBalancer(e, list))),
             NotInMemberList = list is null ? [] : [.. endpoints.Where(e => IsMissingFromList(e, mainClusterId, list)).Select(e => e.Label)],
             NotProbed = [.. (voters ?? []).Where(v => !v.IsKnown).Select(v => v.DisplayName)],
             LearnerNotProbed =
@@ -72,6 +71,9 @@ internal sealed record MemberMismatch
             LearnerDisagrees = [.. mainEndpoints.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
         };
     }
+
+    private static bool IsLoadBalancer(EndpointHealth endpoint, IReadOnlyList<ClusterMember>? list) =>
+        ClusterMember.IsLoadBalancerAddress(endpoint.Probes.Address, list);
 
     private static List<string> FindRepeated(IEnumerable<EndpointHealth> endpoints) =>
         [.. endpoints.GroupBy(e => e.Metadata!.MemberId).Where(HaveSameMemberList).SelectMany(g => g.Skip(1)).Select(e => e.Label)];

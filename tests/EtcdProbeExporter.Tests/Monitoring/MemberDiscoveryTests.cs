@@ -2,9 +2,11 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
 
-namespace EtcdProbeExporter.Tests.Health.Consensus;
+namespace EtcdProbeExporter.Tests.Monitoring;
 
 public sealed class MemberDiscoveryTests
 {
