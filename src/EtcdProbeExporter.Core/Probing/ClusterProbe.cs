@@ -102,7 +102,8 @@ internal sealed class ClusterProbe(OperationState state, TickPace pace, ClusterP
             Cluster.Time);
         try
         {
-            if (await call.RunAsync(order, GetHedgeDelay(timeout), linked.Token) is not ({ } winner, { } success))
+            var outcome = await call.RunAsync(order, GetHedgeDelay(timeout), linked.Token);
+            if (outcome is not var (winner, success))
             {
                 return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = Cluster.Time.Now() - startedAt };
             }

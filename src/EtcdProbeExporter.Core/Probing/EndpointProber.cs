@@ -180,9 +180,15 @@ internal sealed class EndpointProber : IDisposable
     {
         var isUnresponsive =
             Probes.All(o => o.State.Last?.Failure is FailureReason.Timeout or FailureReason.Connect or FailureReason.Unavailable);
+        if (!isUnresponsive || Endpoint.Connection.Current.Connection.LastReceivedAt is not { } lastReceivedAt)
+        {
+            return false;
+        }
 
         // Status is sent late if it waits for a login, so the start of that wait counts instead.
-        return isUnresponsive && Endpoint.Connection.Current.Connection.LastReceivedAt is { } lastReceivedAt
-            && lastReceivedAt > Probes.Select(o => o.State.Last).OfType<ProbeResult>().MaxBy(r => (r.IsLoginFailure, r.SentAt)).SentAt;
+        var results = Probes.Select(o => o.State.Last).OfType<ProbeResult>().ToList();
+        var loginFailures = results.FindAll(r => r.IsLoginFailure);
+        var relevant = loginFailures.Count > 0 ? loginFailures : results;
+        return lastReceivedAt > relevant.Max(r => r.SentAt);
     }
 }

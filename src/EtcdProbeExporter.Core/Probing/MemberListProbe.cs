@@ -16,10 +16,15 @@ internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, I
     /// <summary>
     /// Applies the outcome of a request. A missing response is ignored if another response arrived after the request was sent.
     /// </summary>
-    public MemberListResult Update(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, Instant sentAt, Instant now) =>
-        !isUnresponsive ? new MemberListResult(members, now, null)
-        : ReceivedAt is { } receivedAt && receivedAt >= sentAt ? this
-        : new MemberListResult(null, ReceivedAt, sentAt);
+    public MemberListResult Update(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, Instant sentAt, Instant now)
+    {
+        if (!isUnresponsive)
+        {
+            return new MemberListResult(members, now, UnresponsiveSince: null);
+        }
+
+        return ReceivedAt is { } receivedAt && receivedAt >= sentAt ? this : new MemberListResult(Members: null, ReceivedAt, sentAt);
+    }
 }
 
 /// <summary>

@@ -25,7 +25,14 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     public StatusSample? Sample => _sample;
 
     /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
-    public ulong? LastId => Volatile.Read(ref _lastId) is not 0 and var id ? id : null;
+    public ulong? LastId
+    {
+        get
+        {
+            var id = Volatile.Read(ref _lastId);
+            return id == 0 ? null : id;
+        }
+    }
 
     public MemberListResult MemberList => _memberList;
 

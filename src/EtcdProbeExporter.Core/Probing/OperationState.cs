@@ -80,7 +80,14 @@ internal sealed class OperationState(
         }
     }
 
-    private Instant? InFlightSince => Volatile.Read(ref _inFlightSinceTicks) is not NotInFlight and var ticks ? new Instant(ticks) : null;
+    private Instant? InFlightSince
+    {
+        get
+        {
+            var ticks = Volatile.Read(ref _inFlightSinceTicks);
+            return ticks == NotInFlight ? null : new Instant(ticks);
+        }
+    }
 
     /// <summary>Records the start of an attempt.</summary>
     /// <param name="startedAt">When the attempt started. Its in-flight age is measured from this time.</param>
@@ -217,7 +224,12 @@ internal sealed class OperationState(
             var changed = _lastFailure != result.Failure;
             _last = result;
             _lastFailure = result.Failure;
-            _timeoutsSinceSuccess = result.Succeeded ? 0 : result.Failure == FailureReason.Timeout ? _timeoutsSinceSuccess + 1 : null;
+            _timeoutsSinceSuccess = result.Failure switch
+            {
+                null => 0,
+                FailureReason.Timeout => _timeoutsSinceSuccess + 1,
+                _ => null,
+            };
             Confirm();
 
             // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.
@@ -246,7 +258,7 @@ internal sealed class OperationState(
             if (_confirmedAt is { } confirmedAt && expiry.HasExpiredDespitePauses(confirmedAt, startedAt))
             {
                 MarkOverdue();
-                (_recentTicks, _slowPuts) = ([], default);
+                ForgetTicks();
             }
         }
     }
@@ -289,8 +301,14 @@ internal sealed class OperationState(
         // Ticks expire separately, because a blocked attempt produces no result but keeps adding skipped ticks.
         if (_recentTicks.Length > 0 && expiry.HasExpired(_lastTickAt))
         {
-            (_recentTicks, _slowPuts) = ([], default);
+            ForgetTicks();
         }
+    }
+
+    private void ForgetTicks()
+    {
+        _recentTicks = [];
+        _slowPuts = default;
     }
 
     private void MarkOverdue()

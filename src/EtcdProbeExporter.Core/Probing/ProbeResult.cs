@@ -87,9 +87,7 @@ internal readonly record struct ProbeResult
         GrpcCallResult<TResponse> call, Func<TResponse, ResponseHeader?> getHeader, KeyEvidence? evidence = null)
         where TResponse : class
     {
-        var result = !call.IsOk ? From(call.Failure)
-            : ResponseMetadata.From(getHeader(call.Message), evidence) is { } response ? new ProbeResult { Response = response }
-            : Failed(FailureReason.Protocol, ResponseMetadata.MissingHeaderMessage);
+        var result = call.IsOk ? FromHeader(getHeader(call.Message), evidence) : From(call.Failure);
         return call.Timing is var (sentAt, endedAt) ? result with { SentAt = sentAt, Duration = endedAt - sentAt } : result;
     }
 
@@ -111,12 +109,20 @@ internal readonly record struct ProbeResult
     public static string? GetValidationError(IReadOnlyList<ProbeResult> results)
     {
         var authFailure = results.FirstOrDefault(r => r.Failure == FailureReason.Unauthenticated);
-        return authFailure.Failure is not null ? authFailure.Detail
-            : results.Any(r => r.Succeeded) ? null
-            : results[0].Detail;
+        if (authFailure.Failure is not null)
+        {
+            return authFailure.Detail;
+        }
+
+        return results.Any(r => r.Succeeded) ? null : results[0].Detail;
     }
 
     /// <summary>Removes the consistency evidence, for responses from a server that does not represent a member.</summary>
     public ProbeResult WithoutEvidence() =>
         Response is { Evidence: not null } response ? this with { Response = response with { Evidence = null } } : this;
+
+    private static ProbeResult FromHeader(ResponseHeader? header, KeyEvidence? evidence) =>
+        ResponseMetadata.From(header, evidence) is { } response
+            ? new ProbeResult { Response = response }
+            : Failed(FailureReason.Protocol, ResponseMetadata.MissingHeaderMessage);
 }

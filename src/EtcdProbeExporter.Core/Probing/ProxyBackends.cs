@@ -20,14 +20,23 @@ internal static class ProxyBackends
     /// clock of <see cref="PauseDetector.GetUnpausedTime"/>.
     /// </param>
     public static IReadOnlyList<EndpointSnapshot> Mark(
-        IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<OperationSnapshot> clusterOperations, Instant since) =>
-    [
-        .. endpoints.Select(e => e is { Kind: EndpointKind.Proxy, MemberListUnresponsiveSince: null }
-            && e.Operations.Concat(clusterOperations).Any(o => NeedsQuorum(o) && o.LastSuccessAt > since)
-            && e.Operations.Concat(endpoints.Count == 1 ? clusterOperations : [])
-                .Any(o => NeedsQuorum(o) && o is { Last: not null, TimeoutsSinceSuccess: < MaxTimeouts })
-            ? e with { HasWorkingBackend = true } : e),
-    ];
+        IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<OperationSnapshot> clusterOperations, Instant since)
+    {
+        return [.. endpoints.Select(e => HasWorkingBackend(e) ? e with { HasWorkingBackend = true } : e)];
+
+        bool HasWorkingBackend(EndpointSnapshot endpoint)
+        {
+            if (endpoint is not { Kind: EndpointKind.Proxy, MemberListUnresponsiveSince: null })
+            {
+                return false;
+            }
+
+            var isClusterServing = endpoint.Operations.Concat(clusterOperations).Any(o => NeedsQuorum(o) && o.LastSuccessAt > since);
+            var throughProxy = endpoints.Count == 1 ? endpoint.Operations.Concat(clusterOperations) : endpoint.Operations;
+            return isClusterServing
+                && throughProxy.Any(o => NeedsQuorum(o) && o is { Last: not null, TimeoutsSinceSuccess: < MaxTimeouts });
+        }
+    }
 
     private static bool NeedsQuorum(OperationSnapshot operation) => operation.Operation is ProbeOperation.Put or ProbeOperation.Get;
 }

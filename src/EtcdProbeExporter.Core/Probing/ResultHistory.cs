@@ -17,7 +17,12 @@ internal readonly struct ResultHistory : IReadOnlyList<ProbeResult>
     private readonly ProbeResult[][]? _blocks;
     private readonly int _start; // The position of the oldest result in the first block.
 
-    private ResultHistory(ProbeResult[][] blocks, int start, int count) => (_blocks, _start, Count) = (blocks, start, count);
+    private ResultHistory(ProbeResult[][] blocks, int start, int count)
+    {
+        _blocks = blocks;
+        _start = start;
+        Count = count;
+    }
 
     public int Count { get; }
 
@@ -50,7 +55,12 @@ internal readonly struct ResultHistory : IReadOnlyList<ProbeResult>
 
         public void Add(ProbeResult result)
         {
-            (_start, _count) = _count == capacity ? (_start + 1, _count - 1) : (_start, _count);
+            if (_count == capacity)
+            {
+                _start++;
+                _count--;
+            }
+
             var end = _start + _count;
             if (end == _blocks.Length * BlockSize)
             {

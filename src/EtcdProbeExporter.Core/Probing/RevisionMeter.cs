@@ -55,7 +55,7 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
     }
 
     /// <returns>
-    /// The history, or the failure of a read. A size within <paramref name="limit"/> is an upper bound, because it may include revisions
+    /// The revisions, or the failure of a read. A size within <paramref name="limit"/> is an upper bound, because it may include revisions
     /// that have been compacted.
     /// </returns>
     public async Task<GrpcCallResult<ProbeRevisions>> MeasureAsync(RangeReader read, long limit)
@@ -73,16 +73,21 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
         }
 
         _store = (header.ClusterId, header.Revision);
-        var history = Count(versions);
-        if (history.Bytes <= limit)
+        var revisions = Count(versions);
+        if (revisions.Bytes <= limit)
         {
-            return history;
+            return revisions;
         }
 
         var (oldest, failure) = await FindOldestRevisionAsync(read, _baseline.Revision, header.Revision);
-        if (failure is not null || oldest == _baseline.Revision)
+        if (failure is not null)
         {
-            return failure is null ? history : failure;
+            return failure;
+        }
+
+        if (oldest == _baseline.Revision)
+        {
+            return revisions;
         }
 
         var compacted = await ReadVersionsAsync(read, oldest);
@@ -95,7 +100,12 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
         return Count(versions);
     }
 
-    private void SetBaseline(Baseline baseline) => (_baseline, _countedBytes, _deletedBytes) = (baseline, 0, 0);
+    private void SetBaseline(Baseline baseline)
+    {
+        _baseline = baseline;
+        _countedBytes = 0;
+        _deletedBytes = 0;
+    }
 
     private ProbeRevisions Count(Dictionary<KeyGeneration, long> versions)
     {
@@ -119,7 +129,14 @@ internal sealed class RevisionMeter(ProbeKeys keys, int valueSize)
                 return (0, response.Failure);
             }
 
-            (low, high) = response.IsOk ? (low, revision) : (revision + 1, high);
+            if (response.IsOk)
+            {
+                high = revision;
+            }
+            else
+            {
+                low = revision + 1;
+            }
         }
 
         return (low, null);

@@ -45,7 +45,8 @@ internal sealed class HandshakeProbe(EndpointContext endpoint) : IOptionalProbe
     private async Task<(bool HasCertificate, bool SpeaksHttp2, bool RejectsCertificate)> ConnectAsync(
         bool useTls, CancellationToken cancellationToken)
     {
-        var (cluster, address) = (endpoint.Cluster, endpoint.Address);
+        var cluster = endpoint.Cluster;
+        var address = endpoint.Address;
         var timeout = PeerCertificateProbe.GetHandshakeTimeout(cluster);
         var hasCertificate = false;
         var tls = useTls ? cluster.Credentials.Tls : null;

@@ -99,14 +99,16 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
     /// </summary>
     private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
     {
-        var (sampling, sampledAt) = (Task.CompletedTask, _time.Now());
+        var sampling = Task.CompletedTask;
+        var sampledAt = _time.Now();
         while (await Task.WhenAny(probing, Task.Delay(ClusterMonitor.RecheckDelay, _time, cancellationToken)) != probing)
         {
             monitor.Evaluate();
             if (sampling.IsCompleted && _time.Now() - sampledAt >= CheckSampleInterval)
             {
                 await sampling;
-                (sampling, sampledAt) = (WaitAndFetchAsync(GetMembersToSample(), cancellationToken), _time.Now());
+                sampling = WaitAndFetchAsync(GetMembersToSample(), cancellationToken);
+                sampledAt = _time.Now();
             }
         }
 
