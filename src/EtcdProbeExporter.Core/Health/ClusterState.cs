@@ -71,7 +71,8 @@ internal sealed record ClusterState(
     public double ThrottledRatio { get; init; }
 
     /// <summary>
-    /// The number of members that are not probed because the member list exceeds <see cref="Monitoring.MemberDiscovery.MaxDiscoveredEndpoints"/>.
+    /// The number of members that are not probed because the member list exceeds
+    /// <see cref="Monitoring.MemberDiscovery.MaxDiscoveredEndpoints"/>.
     /// </summary>
     public int MembersOverDiscoveryLimit { get; init; }
 

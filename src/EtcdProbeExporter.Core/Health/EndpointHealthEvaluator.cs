@@ -129,10 +129,13 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
     }
 
     /// <summary>Makes a healthy endpoint slow if three of its last ten puts were slow. It stays slow until none of them is.</summary>
-    private static EndpointHealth ApplySlowPuts(EndpointHealth health, EndpointHealth previous) =>
-        health.IsHealthy && health.Probes.SlowPuts.SlowCount >= (previous.HasOnlySlowPuts ? 1 : SlowPutHistory.MinRepeated)
+    private static EndpointHealth ApplySlowPuts(EndpointHealth health, EndpointHealth previous)
+    {
+        var minSlowPuts = previous.HasOnlySlowPuts ? 1 : SlowPutHistory.MinRepeated;
+        return health.IsHealthy && health.Probes.SlowPuts.SlowCount >= minSlowPuts
             ? health with { State = EndpointState.Slow, HasOnlySlowPuts = true }
             : health;
+    }
 
     private static List<EndpointInput> UpdateProgress(IReadOnlyList<EndpointHealth> previousEndpoints, ClusterSnapshot cluster)
     {
@@ -187,13 +190,12 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
     /// <summary>Adds the previous state, the time at which the current state was entered, and the histories.</summary>
     private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset nowUtc, Instant now)
     {
-        var (previousState, since, enteredAt) = previous?.State == health.State
-            ? (previous.PreviousState, previous.Since, previous.EnteredAt)
-            : (previous?.State, nowUtc, now);
+        var unchanged = previous?.State == health.State ? previous : null;
+        var enteredAt = unchanged is null ? now : unchanged.EnteredAt;
         return health with
         {
-            PreviousState = previousState,
-            Since = since,
+            PreviousState = unchanged is null ? previous?.State : unchanged.PreviousState,
+            Since = unchanged is null ? nowUtc : unchanged.Since,
             EnteredAt = enteredAt,
             StateDuration = now - enteredAt,
             Outages = (previous?.Outages ?? OutageHistory.None).Update(health.State, now),

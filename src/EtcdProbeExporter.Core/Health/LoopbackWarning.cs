@@ -19,11 +19,14 @@ internal static class LoopbackWarning
         }
 
         var advertised = view.MemberList?.FirstOrDefault(m => m.Id == member.Id)?.ClientUrls ?? [];
+        if (advertised.Count == 0 || advertised.Any(EndpointAddress.IsLoopbackUrl))
+        {
+            return null;
+        }
+
         var isNamed = member.Name.Length > 0 && !MemberNames.IsShared(member.Name, view.MemberList);
         var kind = endpoint.Address.Socket is null ? "a loopback address" : "a Unix socket";
-        return advertised.Count == 0 || advertised.Any(EndpointAddress.IsLoopbackUrl)
-            ? null
-            : $"{kind}, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look the same. "
-                + $"Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
+        return $"{kind}, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look the same. "
+            + $"Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
     }
 }

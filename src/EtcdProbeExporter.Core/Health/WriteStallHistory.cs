@@ -45,7 +45,12 @@ internal sealed record WriteStallHistory
     public WriteStallHistory Update(EndpointHealth health, Instant now)
     {
         var isStalled = health.State is EndpointState.WriteStalled or EndpointState.ApplyStalled;
-        return !isStalled && Stalls.Spans.IsEmpty ? None : this with
+        if (!isStalled && Stalls.Spans.IsEmpty)
+        {
+            return None;
+        }
+
+        return this with
         {
             Stalls = Stalls.Update(isStalled ? health.State : EndpointState.Healthy, now),
             WalBlockedAt = health.Stall is StallLocation.Wal or StallLocation.Disk ? now : WalBlockedAt,
@@ -94,7 +99,7 @@ internal sealed record WriteStallHistory
             return WriteStallKind.Disk;
         }
 
-        var isRepeated = now - duration - BackendBlockedEarlierAt < OutageHistory.Window;
+        var isRepeated = BackendBlockedEarlierAt is { } earlierAt && now - duration - earlierAt < OutageHistory.Window;
         var mayBeDefragmenting = health.Stall == StallLocation.Backend && !IsRecent(UnexplainedAt)
             && !isRepeated && duration < DefragmentationAllowance;
         return mayBeDefragmenting ? WriteStallKind.Defragmentation : WriteStallKind.Other;
@@ -110,8 +115,14 @@ internal sealed record WriteStallHistory
     {
         var servesLocalReads = health.Probes.FindOperation(ProbeOperation.GetLocal) is { Last.Succeeded: true } read
             && read.InFlightDuration < Hang.MaxInMemoryLatency;
-        return !servesLocalReads || !(health.IsHealthy || health.HasOnlySlowPuts) ? null
-            : health.Hang is { IncludesPut: true } hang ? now - hang.Since
+        var isOtherwiseWorking = health.IsHealthy || health.HasOnlySlowPuts;
+        if (!servesLocalReads || !isOtherwiseWorking)
+        {
+            return null;
+        }
+
+        return health.Hang is { IncludesPut: true } hang
+            ? now - hang.Since
             : health.Probes.FindOperation(ProbeOperation.Put)?.InFlightDuration;
     }
 }

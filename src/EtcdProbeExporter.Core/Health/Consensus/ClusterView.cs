@@ -123,9 +123,7 @@ internal sealed record ClusterView
         var voters = list is null ? null : Voter.MatchToEndpoints(list, endpoints, mainClusterId);
         var voterSamples = members.Where(s => !s.Status.IsLearner).ToList();
         var leader = FindAgreedLeader(members, voterSamples, list, voters, endpoints, context);
-        bool? hasLeader = leader is not null ? true
-            : CouldHaveQuorum(voterSamples, voters, context) || IsLeaderImpliedByRequests(voterSamples, voters, context) ? null
-            : false;
+        var hasLeader = leader is not null ? true : HasUnidentifiedLeader(voterSamples, voters, context);
         var hasEffectiveLeader = hasLeader ?? context.ServesQuorumRequests;
         return new ClusterView
         {
@@ -166,7 +164,8 @@ internal sealed record ClusterView
         IReadOnlyList<EndpointHealth> mainEndpoints, ClusterViewContext context)
     {
         var endpointsWithList = mainEndpoints.Where(e => e.Probes.Members is { Count: > 0 }).ToList();
-        if (context.SupersededMemberLists.Count == 0 && endpointsWithList.Count > 0 && endpointsWithList[0].Probes.Members is var first
+        var first = endpointsWithList.FirstOrDefault()?.Probes.Members;
+        if (context.SupersededMemberLists.Count == 0 && first is not null
             && endpointsWithList.All(e => ReferenceEquals(e.Probes.Members, first)))
         {
             return (first, 1);
@@ -204,11 +203,17 @@ internal sealed record ClusterView
         return new LeaderClaim(agreed.Leader, GetMemberName(list, agreed.Leader), endpoint ?? "", agreed.Term);
     }
 
+    /// <summary>Returns false if the members rule out a leader, or null if there may be one that they do not identify.</summary>
+    private static bool? HasUnidentifiedLeader(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters, ClusterViewContext context) =>
+        CouldHaveQuorum(voterSamples, voters, context) || IsLeaderImpliedByRequests(voterSamples, voters, context) ? null : false;
+
     // If fewer voting members are probed than form a quorum, all probed members must agree. No stronger evidence is available.
     private static int GetRequiredVotes(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters)
     {
         var voterCount = voters?.Count ?? voterSamples.Count;
-        return Math.Min((voterCount / 2) + 1, Math.Max(1, voterCount - (voters?.Count(v => v.Endpoint is null) ?? 0)));
+        var quorum = (voterCount / 2) + 1;
+        var probedCount = voters?.Count(v => v.Endpoint is not null) ?? voterSamples.Count;
+        return Math.Min(quorum, Math.Max(1, probedCount));
     }
 
     /// <summary>

@@ -207,7 +207,8 @@ internal sealed class ConsistencyChecker
         {
             for (var j = i + 1; j < samples.Count; j++)
             {
-                var (a, b) = (samples[i].Status, samples[j].Status);
+                var a = samples[i].Status;
+                var b = samples[j].Status;
                 var pair = (a.MemberId, b.MemberId);
                 var (previousOffset, count, until) = _revisionOffsets.GetValueOrDefault(pair);
                 // A sample can be seen again.

@@ -34,7 +34,8 @@ internal sealed class HeaderRegressionDetector
     /// <param name="isViolation">True if the read missed an acknowledged write.</param>
     public void OnLinearizableRead(ResponseMetadata header, bool isViolation, Instant sentAt, Instant receivedAt)
     {
-        var (id, sample) = (header.MemberId, new Sample(header, receivedAt));
+        var id = header.MemberId;
+        var sample = new Sample(header, receivedAt);
         var baseline = _baselines.GetValueOrDefault(id);
         if (baseline is not null && sentAt < baseline.ReceivedAt)
         {

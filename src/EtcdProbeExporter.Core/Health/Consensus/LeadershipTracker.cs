@@ -61,7 +61,8 @@ internal sealed class LeadershipTracker
     {
         _terms.Clear();
         _maxTerm = null;
-        (_lastAgreedTerm, _formerLeadersTerm) = (0, 0);
+        _lastAgreedTerm = 0;
+        _formerLeadersTerm = 0;
         RecentElections = [];
         LastLeader = null;
         PreviousLeader = null;
@@ -72,7 +73,8 @@ internal sealed class LeadershipTracker
         if (view.Leader is not null && view.MaxTerm < _lastAgreedTerm)
         {
             // The cluster was restored. An exporter that probes less than a quorum is not reset.
-            (_lastAgreedTerm, _formerLeadersTerm) = (0, 0);
+            _lastAgreedTerm = 0;
+            _formerLeadersTerm = 0;
         }
 
         if (view.Leader is { } leader && leader.MemberId != LastLeader?.Leader.MemberId)

@@ -8,19 +8,35 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// </summary>
 internal static class MemberNames
 {
-    public static string Format(ulong id, IReadOnlyList<ClusterMember>? list) =>
-        list?.FirstOrDefault(m => m.Id == id) is { } member
-            ? Format(member.Name, id, IsShared(member.Name, list) ? FindUniqueAddress(member, list) : null, list)
-            : EtcdId.Format(id);
+    public static string Format(ulong id, IReadOnlyList<ClusterMember>? list)
+    {
+        if (list?.FirstOrDefault(m => m.Id == id) is not { } member)
+        {
+            return EtcdId.Format(id);
+        }
+
+        var address = IsShared(member.Name, list) ? FindUniqueAddress(member, list) : null;
+        return Format(member.Name, id, address, list);
+    }
 
     // A claim has no name if it was recorded before the member list had one.
     public static string Format(LeaderClaim leader, IReadOnlyList<ClusterMember>? list) =>
         leader.MemberName.Length > 0 ? Format(leader.MemberName, leader.MemberId, leader.Endpoint, list) : Format(leader.MemberId, list);
 
-    public static string Format(string name, ulong id, string? endpoint, IReadOnlyList<ClusterMember>? list) =>
-        name.Length > 0 && !IsShared(name, list) ? name
-        : name.Length > 0 && endpoint is { Length: > 0 } ? endpoint
-        : EtcdId.Format(id);
+    public static string Format(string name, ulong id, string? endpoint, IReadOnlyList<ClusterMember>? list)
+    {
+        if (name.Length == 0)
+        {
+            return EtcdId.Format(id);
+        }
+
+        if (!IsShared(name, list))
+        {
+            return name;
+        }
+
+        return string.IsNullOrEmpty(endpoint) ? EtcdId.Format(id) : endpoint;
+    }
 
     public static bool IsShared(string name, IReadOnlyList<ClusterMember>? list) => list is not null && list.Count(m => m.Name == name) > 1;
 

@@ -79,7 +79,8 @@ internal sealed class SharedIdDetector
                 _countedAt = latest.Max(s => s.ReceivedAt);
                 if (++_consistentSamples >= MinConsistentSamples)
                 {
-                    (_decreasedAt, IsConfirmed) = (null, false);
+                    _decreasedAt = null;
+                    IsConfirmed = false;
                 }
             }
 

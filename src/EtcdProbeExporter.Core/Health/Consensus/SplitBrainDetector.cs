@@ -57,7 +57,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
     private readonly RaftTiming _timing = raftTiming ?? RaftTiming.Default;
     private readonly LeaderClaimTracker _claims = new(claimRetention);
     private Instant? _secondClusterSince;
-    private (ulong Claimant, ulong Leader, Instant Since)? _contradiction;
+    private Contradiction? _contradiction;
     private (Instant At, string Description)? _violation;
 
     public SplitBrainStatus Status { get; private set; } = SplitBrainStatus.None;
@@ -89,7 +89,8 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
         var contradicted = TrackContradiction(claimant, view, now);
         NeedsStatusRefresh = _claims.Spans.Count > 1 || view.ClusterIds.Count > 1 || claimant is not null;
 
-        var found = DetectConfirmed(view, now, hasMultipleClusters, withSharedId ?? []) ?? DetectSuspected(view, now)
+        var found = DetectConfirmed(view, now, hasMultipleClusters, withSharedId ?? [])
+            ?? DetectSuspected(view, now)
             ?? DetectStaleLeader(view, now, contradicted);
         if (found is null)
         {
@@ -137,12 +138,13 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
             return null;
         }
 
-        var (id, leaderId) = (claimant.MemberId, view.Leader!.MemberId);
+        var id = claimant.MemberId;
+        var leaderId = view.Leader!.MemberId;
         if (_contradiction is not { } known || known.Claimant != id || known.Leader != leaderId)
         {
             // A claim that was last seen before the other members reported the new leader is not a contradiction.
             var followedSince = view.Members.Where(m => m.Status.Leader == leaderId).Min(m => m.SentAt);
-            _contradiction = claimant.LatestSample.ReceivedAt >= followedSince ? (id, leaderId, now) : null;
+            _contradiction = claimant.LatestSample.ReceivedAt >= followedSince ? new Contradiction(id, leaderId, now) : null;
             return null;
         }
 
@@ -190,10 +192,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
                     $"{FormatClaimant(conflict.A, view)} and {FormatClaimant(conflict.B, view)} both claim leadership at term {conflict.Term}, and no quorum agrees on either");
             }
 
-            // Only the claimant that the quorum follows may commit. Without a quorum for either, only the one with the higher term may.
-            var followed = conflict.A.MemberId == view.Leader?.MemberId ? conflict.A
-                : conflict.B.MemberId == view.Leader?.MemberId ? conflict.B
-                : conflict.HigherTermClaim;
+            var followed = GetFollowedClaim(conflict, view);
             var other = followed == conflict.A ? conflict.B : conflict.A;
             if (!conflict.IsSameTerm && now - conflict.Since >= _timing.MinProofDuration
                 && conflict.GetCommitAdvances(other) >= MinCommitAdvances)
@@ -206,6 +205,17 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
         return null;
 
         SplitBrainStatus Suspected(string evidence) => new(SplitBrainState.Suspected, now, evidence, [], null);
+    }
+
+    // Only the claimant that the quorum follows may commit. Without a quorum for either, only the one with the higher term may.
+    private static ClaimSpan GetFollowedClaim(LeaderConflict conflict, ClusterView view)
+    {
+        if (conflict.A.MemberId == view.Leader?.MemberId)
+        {
+            return conflict.A;
+        }
+
+        return conflict.B.MemberId == view.Leader?.MemberId ? conflict.B : conflict.HigherTermClaim;
     }
 
     private SplitBrainStatus? DetectStaleLeader(ClusterView view, Instant now, ClaimSpan? contradicted)
@@ -277,6 +287,9 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention, RaftTiming? ra
 
     private static string FormatClaimant(LeaderClaim claim) =>
         $"{MemberNames.Format(claim.MemberName, claim.MemberId, null, null)} ({claim.Endpoint})";
+
+    /// <summary>A member that claims leadership while a quorum reports another leader.</summary>
+    private readonly record struct Contradiction(ulong Claimant, ulong Leader, Instant Since);
 }
 
 /// <summary>
