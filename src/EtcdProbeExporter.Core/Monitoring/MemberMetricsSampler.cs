@@ -37,20 +37,17 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     /// <summary>Returns the endpoints to sample now, as far as the budget allows. Call <see cref="SampleAsync"/> for each.</summary>
     public IReadOnlyList<DueSample> GetDueSamples(ClusterState state)
     {
-        var (now, due) = (cluster.Time.Now(), new List<DueSample>());
+        var now = cluster.Time.Now();
+        var due = new List<DueSample>();
         _lastDegradedAt = SamplingPolicy.IsDegraded(state) ? now : _lastDegradedAt;
-        var isDegraded = now - _lastDegradedAt <= DegradationHoldTime;
+        var isDegraded = _lastDegradedAt is { } degradedAt && now - degradedAt <= DegradationHoldTime;
         var queue = isDegraded ? cluster.Limits.DegradedMetricsFetches : cluster.Limits.IdleMetricsFetches;
         var reporter = SamplingPolicy.FindPeerReporter(state.Endpoints);
         foreach (var endpoint in state.Endpoints)
         {
-            var (target, history) = (UpdateTarget(endpoint, state.View, now), cluster.MemberMetrics.Get(endpoint.Label));
-            if (!(history.LastRequestedAt >= target.LastFetchAt) && now - target.LastFetchAt < MetricLineReader.FetchTimeout)
-            {
-                continue; // The previous fetch is still running.
-            }
-
-            if (SamplingPolicy.IsBackingOff(history, target.ChangedAt, now))
+            var target = UpdateTarget(endpoint, state.View, now);
+            var history = cluster.MemberMetrics.Get(endpoint.Label);
+            if (target.IsFetching(history, now) || SamplingPolicy.IsBackingOff(history, target.ChangedAt, now))
             {
                 continue;
             }
@@ -60,8 +57,14 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
                 || (ReferenceEquals(endpoint.Probes, reporter) && SamplingPolicy.IsDue(history, SamplingPolicy.PeerReporterInterval, now));
             var isRoutine = SamplingPolicy.CanSample(endpoint, target.HasListener)
                 && SamplingPolicy.IsDue(history, SamplingPolicy.GetRoutineInterval(history, isDegraded, cluster.Probe.Interval), now);
-            if ((isEvidence || (isRoutine && target.HasWaitedIn(queue, now)))
-                && now >= (target.TurnAt ??= cluster.Limits.MetricsFetches.Reserve(now)))
+            var isWanted = isEvidence || (isRoutine && target.HasWaitedIn(queue, now));
+            if (!isWanted)
+            {
+                continue;
+            }
+
+            target.TurnAt ??= cluster.Limits.MetricsFetches.Reserve(now);
+            if (now >= target.TurnAt)
             {
                 target.RecordFetch(now);
                 due.Add(new DueSample(endpoint.Probes, isForStall));
@@ -100,7 +103,8 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     /// <summary>Waits until the budget allows a number of fetches outside the schedule.</summary>
     public Task WaitForTurnsAsync(int count, CancellationToken cancellationToken)
     {
-        var (now, turnAt) = (cluster.Time.Now(), Instant.Origin);
+        var now = cluster.Time.Now();
+        var turnAt = Instant.Origin;
         for (var i = 0; i < count; i++)
         {
             turnAt = cluster.Limits.MetricsFetches.Reserve(now);
@@ -152,23 +156,31 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
     private static (MemberMetricsSummary? Summary, MemberMetricsError? Error) GetSummary(
         MemberMetricsHistory history, bool isDown, Instant now)
     {
-        if (history.Summary is not { } summary || now - summary.SampledAt > (isDown ? FailureGracePeriod : MemberMetricsSummary.Lifetime))
+        var lifetime = isDown ? FailureGracePeriod : MemberMetricsSummary.Lifetime;
+        if (history.Summary is not { } summary || now - summary.SampledAt > lifetime)
         {
             return (null, history.Error);
         }
 
         var failingFor = now - history.FailingSince;
-        if (!(failingFor > FailureGracePeriod))
+        if (failingFor is null || failingFor <= FailureGracePeriod)
         {
             return (summary, null);
         }
 
+        if (history.Error is not { IsTimeout: true })
+        {
+            return (null, history.Error);
+        }
+
         // A very slow disk delays the metrics too, and its figures remain for that long. They no longer show that fsyncs complete.
+        if (summary.WalFsync?.P99 is { } fsync && failingFor <= MaxFsyncsPerFetch * fsync)
+        {
+            return (summary with { TimeSinceFsync = null, TimeSinceCommit = null }, null);
+        }
+
         // A member that is out of open files accepts no connection for its metrics either, so its limits are kept.
-        return history.Error is not { IsTimeout: true } ? (null, history.Error)
-            : failingFor <= MaxFsyncsPerFetch * summary.WalFsync?.P99
-                ? (summary with { TimeSinceFsync = null, TimeSinceCommit = null }, null)
-            : (summary.GetLimits(), history.Error);
+        return (summary.GetLimits(), history.Error);
     }
 
     private Target UpdateTarget(EndpointHealth endpoint, ClusterView view, Instant now)
@@ -213,8 +225,28 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         public Instant? TurnAt { get; set; }
 
         /// <summary>Joins the queue if necessary, and returns whether the wait is over.</summary>
-        public bool HasWaitedIn(Throttle queue, Instant now) =>
-            now >= (_places.TryGetValue(queue, out var place) ? place : _places[queue] = queue.Reserve(now));
+        public bool HasWaitedIn(Throttle queue, Instant now)
+        {
+            if (!_places.TryGetValue(queue, out var place))
+            {
+                place = queue.Reserve(now);
+                _places[queue] = place;
+            }
+
+            return now >= place;
+        }
+
+        /// <summary>Returns whether the previous fetch is still running.</summary>
+        public bool IsFetching(MemberMetricsHistory history, Instant now)
+        {
+            if (LastFetchAt is not { } startedAt)
+            {
+                return false;
+            }
+
+            var hasCompleted = history.LastRequestedAt is { } requestedAt && requestedAt >= startedAt;
+            return !hasCompleted && now - startedAt < MetricLineReader.FetchTimeout;
+        }
 
         public void UpdateSituation(EndpointHealth endpoint, Instant now)
         {
@@ -226,7 +258,8 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
 
         public void RecordFetch(Instant now)
         {
-            (LastFetchAt, TurnAt) = (now, null);
+            LastFetchAt = now;
+            TurnAt = null;
             _places.Clear();
         }
     }

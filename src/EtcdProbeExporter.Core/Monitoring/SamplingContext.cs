@@ -39,8 +39,15 @@ internal sealed record SamplingContext
         var isUnreachable = endpoint.State == EndpointState.Unreachable;
         var hasReconnected = endpoint.Probes.ReconnectCount != ReconnectCount || isUnreachable != IsUnreachable;
         var kind = GetStallKind(endpoint.Probes);
-        Instant? stalledSince = !isStalled ? null : kind == StallKind ? StalledSince ?? now : now;
-        return !hasReconnected && isUnresponsive == IsUnresponsive && stalledSince == StalledSince ? this : new SamplingContext
+        var isSameStall = kind == StallKind && StalledSince is not null;
+        var stallStart = isSameStall ? StalledSince : now;
+        var stalledSince = isStalled ? stallStart : null;
+        if (!hasReconnected && isUnresponsive == IsUnresponsive && stalledSince == StalledSince)
+        {
+            return this;
+        }
+
+        return new SamplingContext
         {
             StalledSince = stalledSince,
             StallKind = kind,
@@ -66,16 +73,23 @@ internal sealed record SamplingContext
             return current is null ? null : new ProcessSample { StartTimeSeconds = current.StartTimeSeconds };
         }
 
-        var hasRespondedBefore = history.Latest?.RequestedAt >= ConnectedSince && endpoint.ReconnectCount == ReconnectCount;
         return new ProcessSample
         {
-            MetricsPort = current is not null ? PortOutcome.Responded
-                : history.Error is not { } error || error.RequestedAt < Since ? PortOutcome.Pending
-                : error.IsTimeout && hasRespondedBefore ? PortOutcome.StoppedResponding
-                : PortOutcome.Failed,
+            MetricsPort = current is not null ? PortOutcome.Responded : GetOutcomeWithoutSample(endpoint, history),
             HasLeader = current?.HasLeader,
             StartTimeSeconds = current?.StartTimeSeconds,
         };
+    }
+
+    private PortOutcome GetOutcomeWithoutSample(EndpointSnapshot endpoint, MemberMetricsHistory history)
+    {
+        if (history.Error is not { } error || error.RequestedAt < Since)
+        {
+            return PortOutcome.Pending;
+        }
+
+        var hasRespondedBefore = history.Latest?.RequestedAt >= ConnectedSince && endpoint.ReconnectCount == ReconnectCount;
+        return error.IsTimeout && hasRespondedBefore ? PortOutcome.StoppedResponding : PortOutcome.Failed;
     }
 
     private static (bool IsLeaderless, bool HasAlarm) GetStallKind(EndpointSnapshot endpoint) =>
