@@ -150,12 +150,12 @@ internal static class ClusterMetrics
         .Gauge(
             "etcd_probe_cluster_cluster_ids",
             "Number of distinct cluster IDs reported by the endpoints. Absent if no member responds.",
-            c => GetView(c)?.ClusterIds is { Count: > 0 and var ids } ? ids : null)
+            c => GetView(c)?.ClusterIds is { Count: > 0 } ids ? ids.Count : null)
         .Gauge(
             "etcd_probe_cluster_member_list_views",
             "Number of distinct member lists reported by members, compared by member ID, role and client URL. "
                 + "Absent if no member reports a member list.",
-            c => GetView(c) is { DistinctMemberListCount: > 0 and var views } ? views : null)
+            c => GetView(c) is { DistinctMemberListCount: > 0 } view ? view.DistinctMemberListCount : null)
         .Gauge(
             "etcd_probe_cluster_term_spread",
             "Difference between the highest and lowest raft term reported by members. Absent if no member responds.",

@@ -30,11 +30,14 @@ internal sealed class ClusterIdVerifier(ClusterContext cluster, ByteString key)
             cluster.Identity.Record(endpoint, identity.ClusterId);
         }
 
-        return identity.ClusterId != 0 && cluster.Identity.Id is { } expectedId && expectedId != identity.ClusterId
-            ? (ProbeResult.Failed(
-                FailureReason.ClusterMismatch,
-                $"write skipped because the endpoint belongs to another cluster ({EtcdId.Format(identity.ClusterId)})"), 0, true)
-            : (null, identity.Connection, identity.ClusterId != 0);
+        var isEtcd = identity.ClusterId != 0;
+        if (isEtcd && cluster.Identity.Id is { } expectedId && expectedId != identity.ClusterId)
+        {
+            var detail = $"write skipped because the endpoint belongs to another cluster ({EtcdId.Format(identity.ClusterId)})";
+            return (ProbeResult.Failed(FailureReason.ClusterMismatch, detail), Connection: 0, IsEtcd: true);
+        }
+
+        return (Failure: null, identity.Connection, isEtcd);
     }
 
     /// <summary>Returns the cluster ID and the connection on which it was reported, or the failure of the request.</summary>
@@ -69,7 +72,11 @@ internal sealed class ClusterIdVerifier(ClusterContext cluster, ByteString key)
         }
 
         var read = await ReadAsync(serializable: true); // Every response header carries the cluster ID.
-        read = !read.IsUnsupported ? read : await ReadAsync(serializable: false);
+        if (read.IsUnsupported)
+        {
+            read = await ReadAsync(serializable: false);
+        }
+
         return read.Succeeded ? (null, read.Response?.ClusterId ?? 0) : (read, 0);
 
         async Task<ProbeResult> ReadAsync(bool serializable) =>

@@ -17,7 +17,12 @@ internal sealed partial class EndpointContext : IDisposable
     private readonly OperationState?[] _operations = new OperationState?[EnumLabels.All<ProbeOperation>().Count];
 
     public EndpointContext(
-        EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, WritePolicy writes, IProbeObserver observer)
+        EndpointAddress address,
+        int position,
+        ProbeTimetable timetable,
+        ClusterContext cluster,
+        WritePolicy writes,
+        IProbeObserver observer)
     {
         Address = address;
         Position = position;

@@ -60,11 +60,20 @@ internal sealed record EndpointSnapshot
     /// for root (3.4.42 to 3.4.45, 3.5.28 to 3.5.31, 3.6.0 to 3.6.11). Null unless Status is denied, so that an older header never masks a
     /// failed Status request.
     /// </summary>
-    public ResponseMetadata? FallbackMetadata =>
-        Kind.RepresentsMember() && FindOperation(ProbeOperation.Status)?.Last?.Failure.IsStatusDenied() == true
-        ? Operations.Select(o => o.Last).OfType<ProbeResult>().Where(r => r is { Succeeded: true, Response: not null })
-            .DefaultIfEmpty().MaxBy(r => r.EndedAt).Response
-        : null;
+    public ResponseMetadata? FallbackMetadata
+    {
+        get
+        {
+            var isStatusDenied = FindOperation(ProbeOperation.Status)?.Last?.Failure.IsStatusDenied() == true;
+            if (!Kind.RepresentsMember() || !isStatusDenied)
+            {
+                return null;
+            }
+
+            var successes = Operations.Select(o => o.Last).OfType<ProbeResult>().Where(r => r is { Succeeded: true, Response: not null });
+            return successes.DefaultIfEmpty().MaxBy(r => r.EndedAt).Response;
+        }
+    }
 
     /// <summary>The member list that this member reports, or null if the request failed or was denied, or the list has expired.</summary>
     public required IReadOnlyList<ClusterMember>? Members { get; init; }

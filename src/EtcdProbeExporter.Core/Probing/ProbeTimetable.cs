@@ -60,9 +60,17 @@ internal sealed class ProbeTimetable(string clusterName, int endpointCount, Time
     /// <param name="spread">
     /// The number of ticks over which the first turns are spread, if that is more than the period. Later turns keep their offsets.
     /// </param>
-    public static bool IsTurn(int position, Tick tick, int period, int spread) =>
-        period > 0 && tick.Number - ((position - 1) % Math.Max(period, spread)) is >= 0 and var relativeTick
-            && relativeTick % period == period - 1;
+    public static bool IsTurn(int position, Tick tick, int period, int spread)
+    {
+        if (period <= 0)
+        {
+            return false;
+        }
+
+        var offset = (position - 1) % Math.Max(period, spread);
+        var relativeTick = tick.Number - offset;
+        return relativeTick >= 0 && relativeTick % period == period - 1;
+    }
 
     private double GetPhase(int position, int eighths, double offsetInSlice)
     {

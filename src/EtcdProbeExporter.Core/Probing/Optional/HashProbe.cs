@@ -135,7 +135,7 @@ internal sealed class HashProbe(
     /// <returns>The number of members that returned a hash in the last comparison.</returns>
     public async Task<int> CompareAsync(CancellationToken cancellationToken)
     {
-        var result = await CompareOnceAsync(null, cancellationToken);
+        var result = await CompareOnceAsync(unconfirmed: null, cancellationToken);
         if (result.Violation is not null)
         {
             result = await ConfirmAsync(result, cancellationToken);
@@ -154,7 +154,7 @@ internal sealed class HashProbe(
     {
         try
         {
-            if (await CompareOnceAsync(null, cancellationToken) is { Unconfirmed: not null } result)
+            if (await CompareOnceAsync(unconfirmed: null, cancellationToken) is { Unconfirmed: not null } result)
             {
                 await ConfirmAsync(result, cancellationToken);
             }
@@ -221,9 +221,8 @@ internal sealed class HashProbe(
             var alarmEpoch = _alarmEpoch;
             var hashes = await GetHashesAsync(revision, cancellationToken);
             var comparison = HashComparisonResult.Compare(hashes) is { } result ? new Comparison(result, hashes, alarmEpoch) : null;
-            var earlier = unconfirmed ?? (IsPeriodic || _latest?.AlarmEpoch == alarmEpoch ? _latest : null);
-            var isUnconfirmed = comparison is { Result.AllMatch: false }
-                && !(earlier is { Result.AllMatch: false } && earlier.DifferingMembers.SequenceEqual(comparison.DifferingMembers));
+            var latest = IsPeriodic || _latest?.AlarmEpoch == alarmEpoch ? _latest : null;
+            var isUnconfirmed = comparison is { Result.AllMatch: false } && !comparison.RepeatsMismatch(unconfirmed ?? latest);
             _latest = isUnconfirmed ? null : comparison;
             return new Outcome(HashComparisonResult.FindMismatch(revision, hashes), hashes.Count, isUnconfirmed ? comparison : null);
         }
@@ -269,6 +268,9 @@ internal sealed class HashProbe(
     {
         public IEnumerable<ulong> DifferingMembers =>
             Hashes.Where(hash => Result.DifferingEndpoints.Contains(hash.Endpoint)).Select(hash => hash.MemberId);
+
+        public bool RepeatsMismatch(Comparison? earlier) =>
+            earlier is { Result.AllMatch: false } && earlier.DifferingMembers.SequenceEqual(DifferingMembers);
     }
 
     private sealed record Outcome(ConsistencyViolation? Violation, int MemberCount, Comparison? Unconfirmed);

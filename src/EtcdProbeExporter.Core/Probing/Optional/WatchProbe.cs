@@ -207,9 +207,9 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
         lock (_lock)
         {
             _streamFailure = null;
-            if (message.Created && _nextRevision == 0 && message.Header is { Revision: > 0 and var headerRevision })
+            if (message.Created && _nextRevision == 0 && message.Header is { Revision: > 0 } header)
             {
-                _nextRevision = headerRevision + 1;
+                _nextRevision = header.Revision + 1;
                 SetFirstRevision(_nextRevision);
             }
 

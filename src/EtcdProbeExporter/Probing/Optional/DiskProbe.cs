@@ -101,7 +101,7 @@ internal sealed partial class DiskProbe(
         try
         {
             string? error = null;
-            if (_file is not { IsFull: false })
+            if (_file is null || _file.IsFull)
             {
                 _file?.Dispose();
                 (_file, error) = SyncedFile.Open(_directory, FileName, MaxFileSize, time);

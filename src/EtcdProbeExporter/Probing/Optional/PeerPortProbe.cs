@@ -40,7 +40,7 @@ internal sealed class PeerPortProbe(ClusterContext cluster) : IEvidenceCollector
     {
         foreach (var (label, _) in _entries)
         {
-            if (state.FindEndpoint(label) is not { State: not EndpointState.Unreachable })
+            if (state.FindEndpoint(label) is null or { State: EndpointState.Unreachable })
             {
                 _entries.TryRemove(label, out _);
             }
