@@ -142,9 +142,15 @@ internal readonly record struct EndpointEvidence
     }
 
     // Until the login completes, recent etcd releases respond with a rejection instead of the list.
-    private static bool HasMemberListResponseSince(EndpointSnapshot endpoint, Instant since) => endpoint.Members is not null
-        ? endpoint.MemberListReceivedAt is not { } receivedAt || receivedAt >= since
-        : endpoint is { LoginFailure: not null, MemberListUnresponsiveSince: null } && endpoint.MemberListReceivedAt >= since;
+    private static bool HasMemberListResponseSince(EndpointSnapshot endpoint, Instant since)
+    {
+        if (endpoint.Members is not null)
+        {
+            return endpoint.MemberListReceivedAt is not { } receivedAt || receivedAt >= since;
+        }
+
+        return endpoint is { LoginFailure: not null, MemberListUnresponsiveSince: null } && endpoint.MemberListReceivedAt >= since;
+    }
 
     /// <summary>Returns when the latest matching result ended, or null if no result matches.</summary>
     private static Instant? FindLatestEnd(List<ProbeResult> results, Func<ProbeResult, bool> predicate) =>

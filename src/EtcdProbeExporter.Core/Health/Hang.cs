@@ -70,8 +70,9 @@ internal sealed record Hang(Instant Since, Instant NoticedAt, bool IncludesPut)
         }
 
         var ticksSinceHang = put.RecentTicks.Where(s => s.StartedAt >= Since).ToList();
-        return ticksSinceHang.TrueForAll(s => s.Outcome != TickOutcome.Succeeded)
-            && ticksSinceHang.Count(s => s.Outcome == TickOutcome.TimedOut) + (put.InFlightDuration >= MaxInMemoryLatency ? 1 : 0) >= 2;
+        var timedOutCount = ticksSinceHang.Count(s => s.Outcome == TickOutcome.TimedOut);
+        var hangingCount = put.InFlightDuration >= MaxInMemoryLatency ? 1 : 0;
+        return ticksSinceHang.TrueForAll(s => s.Outcome != TickOutcome.Succeeded) && timedOutCount + hangingCount >= 2;
     }
 
     /// <summary>

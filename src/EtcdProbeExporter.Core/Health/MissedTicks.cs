@@ -54,18 +54,23 @@ internal static class MissedTicks
     /// </summary>
     public static bool AreReadsStalled(EndpointSnapshot endpoint, Instant since)
     {
-        if (endpoint.FindOperation(ProbeOperation.Get) is not { Last: { Failure: FailureReason.Timeout } read } gets
-            || gets.RecentTicks.Reverse().TakeWhile(s => s.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped)
-                .ToList() is not { Count: >= 3 } missed
-            || (missed.Count(s => s.Outcome == TickOutcome.TimedOut) < 2 && missed.Count < OperationState.MaxRecentTicks)
-            || missed[^1].StartedAt < since)
+        if (endpoint.FindOperation(ProbeOperation.Get) is not { Last: { Failure: FailureReason.Timeout } read } gets)
         {
             return false;
         }
 
-        return endpoint.FindOperation(ProbeOperation.Put)?.Last is { Succeeded: true } put && put.Duration * 4 < read.Duration
-            && endpoint.Operations.Where(o => o.Operation is not (ProbeOperation.Get or ProbeOperation.Watch))
-                .All(o => o.RecentTicks.Where(s => s.StartedAt >= missed[^1].StartedAt).All(s => s.Outcome == TickOutcome.Succeeded));
+        var missed = gets.RecentTicks.Reverse().TakeWhile(s => s.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped).ToList();
+        var hasPersisted = missed.Count(s => s.Outcome == TickOutcome.TimedOut) >= 2 || missed.Count >= OperationState.MaxRecentTicks;
+        if (missed.Count < 3 || !hasPersisted)
+        {
+            return false;
+        }
+
+        var firstMissedAt = missed[^1].StartedAt;
+        var isPutFast = endpoint.FindOperation(ProbeOperation.Put)?.Last is { Succeeded: true } put && put.Duration * 4 < read.Duration;
+        var otherTicks = GetScheduledOperations(endpoint).Where(o => o.Operation != ProbeOperation.Get).SelectMany(o => o.RecentTicks);
+        return firstMissedAt >= since && isPutFast
+            && otherTicks.Where(s => s.StartedAt >= firstMissedAt).All(s => s.Outcome == TickOutcome.Succeeded);
     }
 
     /// <summary>

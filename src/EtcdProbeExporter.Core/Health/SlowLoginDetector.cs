@@ -21,8 +21,18 @@ internal static class SlowLoginDetector
     /// <summary>Returns whether such a member counts as stalled. Indexes that agree prove nothing, because all members may hang.</summary>
     public static bool IsOutage(EndpointSnapshot endpoint, Hang? hang, MemberProgress? progress, Instant now)
     {
-        var isApplying = progress?.AppliedIndexSince > hang?.NoticedAt;
-        return hang is not null && (hang.IncludesPut || now - hang.NoticedAt >= GracePeriod || !(isApplying || IsWorking(endpoint)));
+        if (hang is null)
+        {
+            return false;
+        }
+
+        if (hang.IncludesPut || now - hang.NoticedAt >= GracePeriod)
+        {
+            return true;
+        }
+
+        var isApplying = progress is not null && progress.AppliedIndexSince > hang.NoticedAt;
+        return !isApplying && !IsWorking(endpoint);
     }
 
     private static bool IsWorking(EndpointSnapshot endpoint)

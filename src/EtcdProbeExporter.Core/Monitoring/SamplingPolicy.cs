@@ -44,11 +44,14 @@ internal static class SamplingPolicy
     /// Returns the interval of the samples that provide the figures. The second sample comes soon, to open the window, and so does the one
     /// after a first failure.
     /// </summary>
-    public static TimeSpan GetRoutineInterval(MemberMetricsHistory history, bool isDegraded, TimeSpan probeInterval) =>
-        isDegraded || history is { Samples.Length: 1, Error: null }
-        || (history.Error is { } error && error.RequestedAt == history.FailingSince)
+    public static TimeSpan GetRoutineInterval(MemberMetricsHistory history, bool isDegraded, TimeSpan probeInterval)
+    {
+        var needsSecondSample = history is { Samples.Length: 1, Error: null };
+        var isFirstFailure = history.Error is { } error && error.RequestedAt == history.FailingSince;
+        return isDegraded || needsSecondSample || isFirstFailure
             ? probeInterval.AtLeast(MinDegradedInterval).AtMost(MaxDegradedInterval)
             : IdleInterval;
+    }
 
     /// <summary>Returns whether the interval has passed since the metrics were last requested, or they never were.</summary>
     public static bool IsDue(MemberMetricsHistory history, TimeSpan interval, Instant now) =>
@@ -66,7 +69,7 @@ internal static class SamplingPolicy
             return false;
         }
 
-        var blockedFor = error.RequestedAt - (changedAt > failingSince ? changedAt : failingSince);
+        var blockedFor = error.RequestedAt - Instant.Max(changedAt, failingSince);
         return blockedFor >= BackoffDelay && !IsDue(history, blockedFor.AtMost(IdleInterval), now);
     }
 
@@ -98,10 +101,16 @@ internal static class SamplingPolicy
     /// Returns the member whose traffic shows whether the unresponsive members are alive, preferably the leader. Returns null if all
     /// endpoints respond, or if no member does.
     /// </summary>
-    public static EndpointSnapshot? FindPeerReporter(IReadOnlyList<EndpointHealth> endpoints) =>
-        !endpoints.Any(e => e.Traits.HasNoResponse) ? null
-        : endpoints.Select(e => e.Probes).Where(probes => probes is { Status: not null, Kind: EndpointKind.Member })
-            .MaxBy(probes => probes.Status!.ClaimsLeadership);
+    public static EndpointSnapshot? FindPeerReporter(IReadOnlyList<EndpointHealth> endpoints)
+    {
+        if (!endpoints.Any(e => e.Traits.HasNoResponse))
+        {
+            return null;
+        }
+
+        var members = endpoints.Select(e => e.Probes).Where(probes => probes is { Status: not null, Kind: EndpointKind.Member }).ToList();
+        return members.Find(probes => probes.Status!.ClaimsLeadership) ?? members.FirstOrDefault();
+    }
 
     private static bool WasRequestedSince(MemberMetricsHistory history, Instant since) => history.LastRequestedAt >= since;
 }

@@ -161,15 +161,13 @@ internal sealed class ConsistencyChecker
         if (regression is not null)
         {
             Reset(view, clusterId);
-            return MayBeLostTail(regression)
-                ? new ConsistencyResult(
-                    [
-                        new ConsistencyViolation(
-                            ViolationKind.RevisionRegression,
-                            $"the revision of the cluster decreased from {regression.RevisionBefore} to {regression.RevisionAfter}"),
-                    ],
-                    null)
-                : new ConsistencyResult([], regression);
+            if (!MayBeLostTail(regression))
+            {
+                return new ConsistencyResult([], regression);
+            }
+
+            var description = $"the revision of the cluster decreased from {regression.RevisionBefore} to {regression.RevisionAfter}";
+            return new ConsistencyResult([new ConsistencyViolation(ViolationKind.RevisionRegression, description)], Restore: null);
         }
 
         if (!isDecided || _regressionDetector.IsUndecided)

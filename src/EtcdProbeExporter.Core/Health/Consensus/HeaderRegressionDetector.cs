@@ -45,7 +45,8 @@ internal sealed class HeaderRegressionDetector
         }
 
         var hasRegressed = _regressed.ContainsKey(id) || (baseline is not null && HasRegressed(baseline, sample));
-        (hasRegressed ? _regressed : _baselines)[id] = sample;
+        var samples = hasRegressed ? _regressed : _baselines;
+        samples[id] = sample;
         if (hasRegressed || isViolation)
         {
             _suspectedAt ??= receivedAt;

@@ -111,9 +111,14 @@ internal sealed class RegressionDetector
 
         var indexDelta = (long)current.RaftAppliedIndex - (long)previous.RaftAppliedIndex;
         var revisionDelta = current.Revision - previous.Revision;
-        return indexDelta < 0
-            ? -indexDelta > (long)previous.RaftAppliedIndex / 2 || -revisionDelta < -indexDelta / 2
-            : revisionDelta - indexDelta > RevisionBumpThreshold;
+        if (indexDelta >= 0)
+        {
+            return revisionDelta - indexDelta > RevisionBumpThreshold;
+        }
+
+        var lostEntries = -indexDelta;
+        var lostRevisions = -revisionDelta;
+        return lostEntries > (long)previous.RaftAppliedIndex / 2 || lostRevisions < lostEntries / 2;
     }
 
     private bool IsAfterRestore(StatusSample sample) => _restoredAt is not { } restoredAt || sample.SentAt >= restoredAt;

@@ -66,7 +66,7 @@ internal sealed class SharedIdDetector
             List<StatusSample> latest = [.. endpoints.Select(e => e.Probes.Sample!)];
             List<StatusSample> known = [.. _samples, .. latest];
             _samples = latest;
-            var decreases = known.Where(high => !(high.SentAt <= _decreasedAt))
+            var decreases = known.Where(high => _decreasedAt is not { } decreasedAt || high.SentAt > decreasedAt)
                 .SelectMany(high => latest.Where(low => IsDecrease(high, low))).ToList();
             if (decreases.Count > 0)
             {
