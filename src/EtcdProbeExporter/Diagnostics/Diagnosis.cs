@@ -17,7 +17,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, IsNotice: false });
 
     /// <summary>Whether the cluster probe fails only because of the exporter's own user or configuration.</summary>
-    public bool IsExporterMisconfigured => Findings.Any(f => f.Cause?.IsMisconfiguration == true);
+    public bool IsExporterMisconfigured => Findings.Any(f => f.Cause == ClusterCauses.ExporterMisconfigured);
 
     /// <summary>Whether clients can write, or null if that is unknown. A misconfigured exporter's failures say nothing about it.</summary>
     public bool? IsWritable => State.Probes.IsWritable == false && IsExporterMisconfigured ? null : State.Probes.IsWritable;
@@ -43,38 +43,42 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// <summary>The memory to pass to the diagnosis of the next cluster state.</summary>
     public DiagnosisMemory Memory { get; init; } = DiagnosisMemory.None;
 
+    /// <summary>Runs the stages of the diagnosis. docs/architecture.md lists them under the same names.</summary>
     /// <param name="memory">The previous diagnosis's <see cref="Memory"/>. Without one, no disruptive step is advised.</param>
     /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
     public static Diagnosis Diagnose(ClusterState state, DiagnosisMemory? memory = null, params IReadOnlyList<Finding> exporterFindings)
     {
         memory ??= DiagnosisMemory.None;
-        var slowRequests = SlowRequestFinding.Evaluate(state);
-        var found = ClusterFindings.Evaluate(state, memory.Thresholds)
-            .Concat(slowRequests is null ? [] : [slowRequests])
-            .Concat(MemberMetricsFindings.Evaluate(state, memory.Thresholds))
-            .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(new CauseContext(e, state, memory, exporterFindings))))
-            .Concat(exporterFindings)
-            .Concat(PausedPutsFinding.Evaluate(state)) // It can last for months, and the first notice becomes the headline.
-            .ToList();
-        var (ages, observed) = memory.Ages.Update(state, UnrelatedClusterFindings.Mark(state, found));
-        var gate = DisruptionGate.Evaluate(memory, state, observed);
-        var (degradation, explained) = memory.Degradation.Update(state, observed, memory);
-        var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;
-        var findings = MisconfigurationFinding.Apply(state, explained)
-            .Select(f => f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate, largestChange) })
-            .OrderBy(f => f.Level).ThenByDescending(f => f.IsAboutData)
-            .ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.
-            .ToList();
-        var ranked = Ranking.Rank(findings, state);
-        var (urgent, fault) = (ranked.FirstOrDefault(), ranked.Find(f => f.IsFault));
-        var problem = fault ?? ranked.Find(f => f.IsSlowness);
-        var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state);
 
-        // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
-        // cannot see the other findings.
-        findings = findings.ConvertAll(f => f.IsClusterImpact ? f with { Step = urgent?.Step } : f);
+        // 1. Observe: the latest probes and metrics become findings.
+        var slowRequests = SlowRequestFinding.Evaluate(state);
+        var found = Observe(state, memory, slowRequests, exporterFindings);
+
+        // 2. Age: each finding gets its age, and a cause that also occurs in routine operations starts as a notice.
+        var (ages, observed) = memory.Ages.Update(state, found);
+
+        // 3. Gate: at most one member may be stopped, restarted or replaced.
+        var gate = DisruptionGate.Evaluate(memory, state, observed);
+
+        // 4. Explain: a slow resource becomes a finding, and its symptoms are marked as consequences. Failures that only the exporter's
+        // own configuration causes are no longer reported as an outage.
+        var (degradation, attributed) = memory.Degradation.Update(state, observed, memory);
+        var explained = MisconfigurationFinding.Apply(state, attributed);
+
+        // 5. Advise: each finding gets the step of its root cause.
+        var findings = SortForDisplay(Advise(explained, state, gate, memory));
+
+        // 6. Rank: the step of the most urgent finding is the first step.
+        var ranked = Ranking.Rank(findings, state);
+        var urgent = ranked.FirstOrDefault();
+        var fault = ranked.Find(f => f.IsFault);
+        var problem = fault ?? ranked.Find(f => f.IsSlowness);
+
+        // 7. Remember: the next evaluation gets what changed when the problem began, the disk stalls, and the state of stages 2 to 4.
+        var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state);
         var next = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state);
-        return new Diagnosis(state, findings, urgent?.Step)
+
+        return new Diagnosis(state, GiveStepToClusterImpacts(findings, urgent?.Step), urgent?.Step)
         {
             MostUrgent = urgent,
             MostUrgentFault = fault,
@@ -87,10 +91,15 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// Returns the most severe fault of the endpoint, or null. The fault of its state precedes a degradation, and counts even while it is
     /// only a notice.
     /// </summary>
-    public Finding? FindFault(EndpointHealth endpoint) =>
-        Findings.Where(f => f.Endpoint == endpoint.Label
-            && (f.IsFault || (!endpoint.Traits.IsNormal && f is { Level: Severity.Info, Cause: not null })))
-            .MinBy(f => (!f.IsFault, f.Cause?.IsDegradation == true));
+    public Finding? FindFault(EndpointHealth endpoint)
+    {
+        return Findings.Where(f => f.Endpoint == endpoint.Label && (f.IsFault || IsNoticeAboutState(f)))
+            .OrderByDescending(f => f.IsFault)
+            .ThenBy(f => f.IsDegradation)
+            .FirstOrDefault();
+
+        bool IsNoticeAboutState(Finding finding) => !endpoint.Traits.IsNormal && finding is { Level: Severity.Info, Cause: not null };
+    }
 
     /// <summary>Returns whether the endpoint's state is <c>healthy</c> although a finding reports it as slow or near a limit.</summary>
     public bool IsDegraded(EndpointHealth endpoint) =>
@@ -102,15 +111,65 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// </summary>
     public IEnumerable<(Finding Finding, string Text, string StepText, IReadOnlyList<Finding> Consequences)> FormatFindings()
     {
-        var causes = new HashSet<string>(StringComparer.Ordinal);
-        var steps = new HashSet<string>(StringComparer.Ordinal) { "", FirstStep?.Text ?? "" };
-        var groups = Findings.GroupBy(f => (f.CausedBy ?? f) with { Cluster = null, Step = null });
-        foreach (var (finding, consequences) in groups.Select(g => (g.First(f => f.CausedBy is null), g.Where(f => f.CausedBy != null))))
+        var listedCauses = new HashSet<string>(StringComparer.Ordinal);
+        var listedSteps = new HashSet<string>(StringComparer.Ordinal) { "", FirstStep?.Text ?? "" };
+
+        // CausedBy refers to the root cause as it was before it got its cluster and step.
+        foreach (var group in Findings.GroupBy(f => (f.CausedBy ?? f) with { Cluster = null, Step = null }))
         {
-            var isNew = finding.Cause is not { } cause
-                || (causes.Add(cause.Name) && (!finding.IsAlwaysConsequence || cause.HasActionableEvidence));
-            var step = !finding.IsAlwaysConsequence && steps.Add(finding.StepText) ? finding.StepText : "";
-            yield return (finding, isNew ? finding.Text : finding.Summary, step, [.. consequences]);
+            var root = group.First(f => f.CausedBy is null);
+            var consequences = group.Where(f => f.CausedBy is not null).ToList();
+
+            // The evidence of a lost quorum says which members to bring back.
+            var hasUsefulEvidence = !root.IsAlwaysConsequence || root.Cause == ClusterCauses.QuorumLost;
+            var isNewCause = root.Cause is null || listedCauses.Add(root.Cause.Name);
+            var text = isNewCause && hasUsefulEvidence ? root.Text : root.Summary;
+
+            var hasNewStep = !root.IsAlwaysConsequence && listedSteps.Add(root.StepText);
+            yield return (root, text, hasNewStep ? root.StepText : "", consequences);
         }
     }
+
+    private static List<Finding> Observe(
+        ClusterState state, DiagnosisMemory memory, Finding? slowRequests, IReadOnlyList<Finding> exporterFindings)
+    {
+        var found = ClusterFindings.Evaluate(state, memory.Thresholds).ToList();
+        if (slowRequests is not null)
+        {
+            found.Add(slowRequests);
+        }
+
+        found.AddRange(MemberMetricsFindings.Evaluate(state, memory.Thresholds));
+        foreach (var endpoint in state.Endpoints)
+        {
+            found.AddRange(EndpointFindings.Evaluate(new CauseContext(endpoint, state, memory, exporterFindings)));
+        }
+
+        found.AddRange(exporterFindings);
+
+        // This comes last, because it can last for months and the first notice becomes the headline.
+        found.AddRange(PausedPutsFinding.Evaluate(state));
+        return UnrelatedClusterFindings.Mark(state, found);
+    }
+
+    private static IEnumerable<Finding> Advise(
+        IReadOnlyList<Finding> findings, ClusterState state, GateDecision gate, DiagnosisMemory memory)
+    {
+        var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;
+        return findings.Select(f =>
+            f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate, largestChange) });
+    }
+
+    private static List<Finding> SortForDisplay(IEnumerable<Finding> findings) => findings
+        .OrderBy(f => f.Level)
+        .ThenByDescending(f => f.IsAboutData)
+        .ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.
+        .ToList();
+
+    /// <summary>
+    /// A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
+    /// cannot see the other findings.
+    /// </summary>
+    private static List<Finding> GiveStepToClusterImpacts(List<Finding> findings, FirstStep? firstStep) =>
+        findings.ConvertAll(f => f.IsClusterImpact ? f with { Step = firstStep } : f);
 }

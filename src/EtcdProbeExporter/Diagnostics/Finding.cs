@@ -17,7 +17,7 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     public string? Headline { get; init; }
 
     /// <summary>The summary followed by its evidence.</summary>
-    public string Text => Evidence.Length == 0 ? Summary : $"{Summary}{(Cause?.IsDegradation == true ? ';' : ':')} {Evidence}";
+    public string Text => Evidence.Length == 0 ? Summary : $"{Summary}{EvidenceSeparator} {Evidence}";
 
     /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
     public CertificateExpiry? Expiry { get; init; }
@@ -80,13 +80,25 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>
     /// The cause for the metric label. The member's own degradation stands for its symptoms, which change with each probe.
     /// </summary>
-    public Cause? ReportedCause => Cause?.IsMatchedByRules != true
-        && CausedBy is { Cause.IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) ? root.Cause : Cause;
+    public Cause? ReportedCause
+    {
+        get
+        {
+            if (CausedBy is { IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) && !IsMatchedByRules(Cause))
+            {
+                return root.Cause;
+            }
+
+            return Cause;
+        }
+    }
 
     /// <summary>Whether the finding results only from a configured address that belongs to an unrelated cluster.</summary>
     public bool IsFromUnrelatedCluster { get; init; }
 
     public bool IsAboutData => Cause?.IsAboutData == true && !IsFromUnrelatedCluster;
+
+    public bool IsDegradation => Cause?.IsDegradation == true;
 
     public bool IsSlowness => Impact is not null || Cause?.Symptom == SymptomKind.Slowness;
 
@@ -95,6 +107,11 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
 
     /// <summary>Whether the finding is such a consequence for the whole cluster, such as a lost quorum.</summary>
     public bool IsClusterImpact => IsAlwaysConsequence && Endpoint is null;
+
+    private char EvidenceSeparator => IsDegradation ? ';' : ':';
+
+    /// <summary>Returns whether an alert rule matches the cause's name, so that the metric label must always keep it.</summary>
+    public static bool IsMatchedByRules(Cause? cause) => cause == EndpointCauses.EntriesNotAppended;
 
     /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
     public static Finding Create(Cause cause, string? endpoint, string summary, string evidence = "") =>

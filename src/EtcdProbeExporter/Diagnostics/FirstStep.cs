@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -53,35 +54,24 @@ internal sealed record FirstStep(Cause Cause, string Text)
             finding = finding with { StepTemplate = RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["discovered"]) };
         }
 
-        var (member, node) = endpoint is null ? ("", "")
-            : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
-        var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
-        var template = denial is { } reason ? DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_])
-            : finding.StepTemplate ?? UndeterminedStep.Find(finding, state, largestChange) ?? cause.StepTemplate;
-        var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
-        return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
+        var step = new FirstStep(cause, "")
         {
-            Action = denial is null ? cause.Action : RemediationAction.Investigate,
-            Target = denial is null ? cause.Target : RemediationTarget.None,
             Endpoint = endpoint?.Label,
-            Member = member,
-            Node = node,
-            Command = command,
-            Runbook = denial is null ? cause.StepRunbook : null,
+            Member = endpoint is null ? "" : DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View),
+            Node = endpoint is null ? "" : GetNodeName(endpoint.Probes, state.View),
             EndpointOrder = cause.Target == RemediationTarget.DatabaseSpace ? GetEndpointsLeaderLast(state) : [],
         };
 
-        string ResolvePlaceholder(string name) => name switch
+        var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
+        if (denial is { } reason)
         {
-            "cluster" => state.Probes.Name,
-            "permission" => PermissionGrant.Describe(state.Access),
-            "command" => command!,
-            "member" when cause.FormatMembers is { } format => format(state.View),
-            _ when endpoint is null => $"that {name}",
-            "member" when member.Length > 0 => member,
-            "node" => node,
-            _ => endpoint.Label,
-        };
+            var readOnlyStep = step with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };
+            return readOnlyStep.WithText(DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_]), state);
+        }
+
+        // The most specific text wins: the finding's own, then one built from the figures for an unknown cause, then that of the cause.
+        var template = finding.StepTemplate ?? UndeterminedStep.Find(finding, state, largestChange) ?? cause.StepTemplate;
+        return step.WithText(template, state) with { Runbook = cause.StepRunbook };
     }
 
     /// <summary>
@@ -101,6 +91,29 @@ internal sealed record FirstStep(Cause Cause, string Text)
         return Uri.TryCreate(peer, UriKind.Absolute, out var url) ? url.Host.Trim('[', ']')
             : endpoint.Address.Name ?? endpoint.Address.Host;
     }
+
+    /// <summary>Returns this step with the template as its text, and the placeholders filled in.</summary>
+    private FirstStep WithText(string template, ClusterState state)
+    {
+        var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
+        return this with { Text = RunbookSteps.FillPlaceholders(template, ResolvePlaceholder), Command = command };
+
+        string ResolvePlaceholder(string name) => name switch
+        {
+            "cluster" => state.Probes.Name,
+            "permission" => PermissionGrant.Describe(state.Access),
+            "command" => command!,
+            "member" when LatentCauses.IsNeverStarted(Cause) => FormatMembersThatNeverStarted(state.View),
+            _ when Endpoint is null => $"that {name}",
+            "member" when Member.Length > 0 => Member,
+            "node" => Node,
+            _ => Endpoint,
+        };
+    }
+
+    /// <summary>A member has no name until it starts.</summary>
+    private static string FormatMembersThatNeverStarted(ClusterView view) => DisplayFormat.JoinNames(
+        [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]);
 
     /// <summary>
     /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that

@@ -38,11 +38,12 @@ internal static class MisconfigurationFinding
         ];
     }
 
-    private static bool IsFailedClusterProbe(Finding finding) => finding.Cause?.IsClusterProbeFailure == true;
+    private static bool IsFailedClusterProbe(Finding finding) =>
+        finding.Cause == ClusterCauses.WritesFailing || finding.Cause == ClusterCauses.ReadsFailing;
 
     private static bool IsOnlyProblem(ClusterState state, IReadOnlyList<Finding> findings)
     {
-        var faults = findings.Where(f => (f.IsFault || f.Cause?.IsConclusive == true) && !IsFailedClusterProbe(f)).ToList();
+        var faults = findings.Where(f => (f.IsFault || ClusterCauses.IsConclusive(f.Cause)) && !IsFailedClusterProbe(f)).ToList();
 
         // The endpoints are probed at other moments than the cluster and use other keys, so they may not show a rejected user.
         return faults.TrueForAll(fault => fault.Cause!.IsExporterSide && fault.Endpoint is not null)

@@ -4,39 +4,144 @@ using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>Ranks the problems of a cluster. The first one provides the headline, the first step and the cause of the incident.</summary>
+/// <summary>
+/// Ranks the problems of a cluster. The first one provides the headline, the first step and the cause of the incident. The numbered rules
+/// are those under "First steps" in docs/operating.md.
+/// </summary>
 internal static class Ranking
 {
     /// <summary>Returns the findings that require action and that no other finding explains, most urgent first.</summary>
     public static List<Finding> Rank(IReadOnlyList<Finding> findings, ClusterState state)
     {
-        // Without quorum, only the time that it takes to bring a member back matters.
-        var ignoresSeverity = state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
-        var isAnyLeaderless = state.Endpoints.Any(e => e is { State: EndpointState.NoLeader } or { Probes.Status.HasLeader: false });
-        return
-        [
-            .. findings.Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info })
-                .OrderByDescending(finding => finding.IsAboutData)
-                .ThenBy(finding => finding.Cause!.FindUrgency?.Invoke(finding, findings, state) ?? GetUrgency(finding, isAnyLeaderless))
-                .ThenByDescending(finding => finding.Impact == Impact.AllWrites)
-                .ThenBy(finding => ignoresSeverity ? Severity.Critical : finding.Level)
-                .ThenByDescending(finding => (finding.Cause!.IsDegradation, IsTracked: finding.Impact is not null))
-                .ThenBy(finding => finding.Cause!.Specificity)
-                .ThenBy(finding => finding.Step!.Action)
-                .ThenByDescending(finding => finding.Age)
-                .ThenByDescending(finding => finding.Endpoint is not null && finding.Endpoint == state.View.Leader?.Endpoint),
-        ];
+        var hasOutage = state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
+        return findings
+            .Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info })
+
+            // Rule 1: evidence that data differs or was lost.
+            .OrderByDescending(finding => finding.IsAboutData)
+
+            // Rules 2 to 5.
+            .ThenBy(finding => GetUrgency(finding, findings, state))
+
+            // The other keys break ties. Slowness that delays every write precedes slowness on one member.
+            .ThenByDescending(finding => finding.Impact == Impact.AllWrites)
+
+            // The more severe problem, except during an outage, when only the time that it takes to bring a member back matters.
+            .ThenBy(finding => hasOutage ? Severity.Critical : finding.Level)
+
+            // A resource that is known to be slow precedes slowness without a known cause.
+            .ThenByDescending(finding => finding.Cause!.IsDegradation)
+
+            // Slowness that was followed over a window precedes that of the latest probes, which moves from member to member.
+            .ThenByDescending(finding => finding.Impact is not null)
+
+            // The cause that says more about what is wrong.
+            .ThenBy(finding => finding.Cause!.Specificity)
+
+            // The actions are declared in the order in which to take them.
+            .ThenBy(finding => finding.Step!.Action)
+
+            // The older problem, so that a new one does not change the step while an operator follows it.
+            .ThenByDescending(finding => finding.Age)
+
+            // The leader, because every write waits for it.
+            .ThenByDescending(finding => finding.Endpoint is not null && finding.Endpoint == state.View.Leader?.Endpoint)
+            .ToList();
     }
 
-    private static Urgency GetUrgency(Finding finding, bool isAnyLeaderless) => finding switch
+    private static Urgency GetUrgency(Finding finding, IReadOnlyList<Finding> findings, ClusterState state)
     {
-        { IsFault: false } => Urgency.Prevention,
+        // Rule 1: of all the evidence about data, the members that still hold the original data come first.
+        if (finding.Cause == EndpointCauses.InOriginalCluster)
+        {
+            return Urgency.DataAtRisk;
+        }
+
+        // Rule 2: a problem that keeps failed members from coming back.
+        if (BlocksRecovery(finding, findings, state))
+        {
+            return Urgency.BlocksRecovery;
+        }
+
+        // Rules 3 and 4: other faults, and then slowness that affects clients.
+        if (finding.IsFault)
+        {
+            return GetFaultUrgency(finding, state);
+        }
+
+        // Rule 5: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
+        // first, because all of its clients depend on them.
+        return finding.Cause!.Name == LatentCauses.ClientCertificateExpiring.Name && findings.Any(other => ExpiresWith(finding, other))
+            ? Urgency.ExporterCertificateAfterEtcd
+            : Urgency.Prevention;
+    }
+
+    /// <summary>The first matching case applies. <see cref="Urgency"/> defines the order of the results.</summary>
+    private static Urgency GetFaultUrgency(Finding fault, ClusterState state) => fault switch
+    {
+        _ when fault.Cause == ClusterCauses.NoLeader => Urgency.NoLeader,
         { IsClusterImpact: true, Level: Severity.Critical } => Urgency.UnexplainedOutage,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { IsSlowness: true } => Urgency.Degradation,
-        { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } } when isAnyLeaderless => Urgency.Deferred,
+        { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } } when IsAnyMemberLeaderless(state) =>
+            Urgency.ExporterWhileLeaderless,
         { Step.Action: RemediationAction.Investigate or RemediationAction.Wait } => Urgency.Investigate,
         { Cause.IsExporterSide: true } => Urgency.RepairExporter,
         _ => Urgency.Repair,
     };
+
+    private static bool IsAnyMemberLeaderless(ClusterState state) =>
+        state.Endpoints.Any(endpoint => endpoint is { State: EndpointState.NoLeader } or { Probes.Status.HasLeader: false });
+
+    private static bool BlocksRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state)
+    {
+        if (finding.Cause == LatentCauses.DiskFull)
+        {
+            return MayFullDiskKeepMemberDown(findings, state);
+        }
+
+        // The name is compared, because a critical certificate finding has a copy of the cause with another alert.
+        if (finding.Cause!.Name == LatentCauses.PeerCertificateExpiring.Name)
+        {
+            return finding.Expiry is { HasExpired: true } && MayPeerCertificateExplainFaults(findings);
+        }
+
+        return LatentCauses.IsNeverStarted(finding.Cause) && IsMissingForQuorum(findings, state);
+    }
+
+    private static bool MayFullDiskKeepMemberDown(IReadOnlyList<Finding> findings, ClusterState state) =>
+        findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
+        && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
+        && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }; // Members on other nodes can restore quorum sooner.
+
+    /// <summary>
+    /// Existing peer connections keep working, so the first symptoms are failed lease renewals or a member that cannot rejoin.
+    /// </summary>
+    private static bool MayPeerCertificateExplainFaults(IReadOnlyList<Finding> findings) =>
+        findings.Any(other => other.IsFault)
+        && !findings.Any(other => other.Cause == EndpointCauses.Down || other.Cause is { StopsWrites: true, IsDetermined: true });
+
+    /// <summary>Whether the member that never started explains a lost quorum, or is the only one that is missing.</summary>
+    private static bool IsMissingForQuorum(IReadOnlyList<Finding> findings, ClusterState state)
+    {
+        if (state.View.FailureTolerance < 0 && IsLeaderlessWithAllRunning(findings, state))
+        {
+            return true;
+        }
+
+        var otherFaults = findings.Where(other => other is { IsFault: true, IsAlwaysConsequence: false });
+        return state.View.FailureTolerance <= 0
+            && otherFaults.All(fault => fault.Endpoint is { } endpoint && state.View.Mismatch.NotInMemberList.Contains(endpoint));
+    }
+
+    /// <summary>A member that is down must be started in any case, so that step stays first.</summary>
+    private static bool IsLeaderlessWithAllRunning(IReadOnlyList<Finding> findings, ClusterState state) =>
+        !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
+        && !findings.Any(other => other.Cause == EndpointCauses.Down);
+
+    /// <summary>Returns whether the other finding is about a certificate of etcd that expires at most a day after the exporter's.</summary>
+    private static bool ExpiresWith(Finding exporterCertificate, Finding other) =>
+        other.Cause?.Target is RemediationTarget.Certificate or RemediationTarget.PeerCertificate
+        && other.Level <= exporterCertificate.Level
+        && other.Expiry?.NotAfter - exporterCertificate.Expiry?.NotAfter <= TimeSpan.FromDays(1);
 }

@@ -19,7 +19,7 @@ internal static class IncidentCause
     /// <summary>The last four criteria decide for incidents from older releases, which marked no cause.</summary>
     public static Fault SelectBestSupported(IReadOnlyList<Fault> faults) => faults
         .OrderByDescending(fault => fault.Until is null)
-        .ThenByDescending(fault => fault.Definition.IsConclusive)
+        .ThenByDescending(fault => ClusterCauses.IsConclusive(fault.Definition))
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Consequence)
         .ThenByDescending(GetHeldSevereSeconds)
         .ThenByDescending(fault => fault.TimeAsCause.Seconds)

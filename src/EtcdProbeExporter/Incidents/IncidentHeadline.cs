@@ -123,9 +123,10 @@ internal static class IncidentHeadline
         var cost = incident.Cost;
         var cause = incident.Cause.Definition;
         var unknown = $"It is not known whether clients {(isOngoing ? "can" : "could")} write";
-        if (cause.IsExporterSide && incident.Faults.Any(f => f.Definition.IsMisconfiguration && (!isOngoing || f.Until is null)))
+        if (cause.IsExporterSide
+            && incident.Faults.Any(f => f.Definition == ClusterCauses.ExporterMisconfigured && (!isOngoing || f.Until is null)))
         {
-            if (cause.IsMisconfiguration)
+            if (cause == ClusterCauses.ExporterMisconfigured)
             {
                 return [unknown];
             }
@@ -140,7 +141,7 @@ internal static class IncidentHeadline
         }
 
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
-        var isExporterSide = cause.IsExporterSide || cause.IsPartial;
+        var isExporterSide = cause.Kind is CauseKind.ExporterSide or CauseKind.BehindProxy;
         var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
         var failing = incident.Faults.Where(f => f.Until is null && FailsWrites(f.State)).Select(f => f.Endpoint).ToHashSet();
         var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
@@ -179,7 +180,7 @@ internal static class IncidentHeadline
                 : [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
         }
 
-        if (worst is null && cause.IsPartial && cost.WritesFailed > 0)
+        if (worst is null && cause.Kind == CauseKind.BehindProxy && cost.WritesFailed > 0)
         {
             return [isOngoing ? "Some writes fail, and others succeed" : "Some writes failed, and others succeeded"];
         }

@@ -5,9 +5,9 @@ using EtcdProbeExporter.Health.Consensus;
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 /// <summary>
-/// The definition of one failure mode, with its evidence, rank, text and runbook. The status page, the JSON API, <c>check</c>,
-/// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. Code outside this directory reads its properties, and
-/// never compares it with a particular cause.
+/// The definition of one failure mode: its name, kind, evidence, step and text. The status page, the JSON API, <c>check</c>,
+/// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. A property belongs here only if several causes set
+/// it. Code that treats one or two causes specially, such as <see cref="Ranking"/>, compares with those causes instead.
 /// </summary>
 /// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first_steps</c>.</param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
@@ -21,25 +21,33 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>How long a learner may take to start, or to catch up. It is the time after which EtcdEndpointDown fires.</summary>
     public static readonly TimeSpan JoinDuration = TimeSpan.FromMinutes(5);
 
+    // The kind, and how the cause relates to other problems.
+
+    public CauseKind Kind { get; init; }
+
+    /// <summary>How well the cause explains other faults.</summary>
+    public Specificity Specificity { get; init; }
+
+    /// <summary>How a degradation can lead to this cause.</summary>
+    public SymptomKind Symptom
+    {
+        get => field == SymptomKind.None && Specificity == Specificity.Consequence ? SymptomKind.Failure : field;
+        init;
+    }
+
+    /// <summary>The alerts, other than <see cref="Alert"/>, that the cause explains. They give its step instead of their own.</summary>
+    public IReadOnlyList<Alert> AlsoExplains { get; init; } = [];
+
+    /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
+    public bool StopsWrites { get; init; }
+
+    // The evidence. EndpointCauses.Find tests the state, the location and the conditions. Other causes are found by their own checks.
+
     /// <summary>
     /// The measurement that justifies the action, as listed in docs/causes.md. It is empty if the definition only names an observation.
     /// The cause is then not determined, and the action must be <see cref="RemediationAction.Investigate"/>.
     /// </summary>
     public string RequiredEvidence { get; init; } = "";
-
-    /// <summary>
-    /// The predicate of a sentence about the ongoing fault, such as <c>is unresponsive</c>. Empty if the cause is not a fault.
-    /// </summary>
-    public string PresentTense { get; init; } = "";
-
-    /// <summary>The same predicate for a resolved fault, such as <c>was unresponsive</c>.</summary>
-    public string PastTense { get; init; } = "";
-
-    /// <summary>A short form for lists of members, such as <c>down</c>. If null, the name of the endpoint state is used.</summary>
-    public string? ShortText { get; init; }
-
-    /// <summary>The runbook to which the first step refers, in addition to that of the alert. Null if it refers to none.</summary>
-    public string? StepRunbook { get; init; }
 
     /// <summary>The endpoint state to which the cause applies. Null if it applies to a healthy endpoint or to the cluster.</summary>
     public EndpointState? State { get; init; }
@@ -53,39 +61,13 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Tests the evidence from outside the samples that the cause also needs. Null if it needs none.</summary>
     public Func<CauseContext, bool>? ContextCondition { get; init; }
 
-    /// <summary>How a degradation can lead to this cause.</summary>
-    public SymptomKind Symptom
-    {
-        get => field == SymptomKind.None && Specificity == Specificity.Consequence ? SymptomKind.Failure : field;
-        init;
-    }
-
     /// <summary>How long the cause is only a notice, because it also occurs in routine operations and affects no client.</summary>
     public TimeSpan NoticePeriod { get; init; }
 
-    /// <summary>Returns the rank of the finding's step, or null for the rank that follows from the other properties.</summary>
-    public Func<Finding, IReadOnlyList<Finding>, ClusterState, Urgency?>? FindUrgency { get; init; }
+    // The step. Its text is in first_steps, in the template of the alert.
 
-    /// <summary>Formats the evidence that follows <see cref="PresentTense"/>. If null, the endpoint's state determines the text.</summary>
-    public Func<EndpointHealth, ClusterState, string>? FormatEvidence { get; init; }
-
-    /// <summary>Formats the members that the step names, if they have no endpoint.</summary>
-    public Func<ClusterView, string>? FormatMembers { get; init; }
-
-    /// <summary>Whether the cause is a resource that cannot keep up. See <see cref="DegradationCauses"/>.</summary>
-    public bool IsDegradation { get; init; }
-
-    /// <summary>Whether an alert rule matches the name, so that the metric label must keep it even if a degradation explains it.</summary>
-    public bool IsMatchedByRules { get; init; }
-
-    /// <summary>Whether one observation proves the cause, however brief it was.</summary>
-    public bool IsConclusive { get; init; }
-
-    /// <summary>
-    /// Whether the cause is evidence that the members' data differs or that data was lost. It ranks above all other causes, and no step for
-    /// another cause starts, stops or restarts a member meanwhile.
-    /// </summary>
-    public bool IsAboutData { get; init; }
+    /// <summary>The runbook to which the first step refers, in addition to that of the alert. Null if it refers to none.</summary>
+    public string? StepRunbook { get; init; }
 
     /// <summary>Whether the step mentions other members or the peer network. A single-member cluster gets a different step.</summary>
     public bool StepAssumesPeers { get; init; }
@@ -93,34 +75,32 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Whether the step starts a member, either as its action or after it.</summary>
     public bool StartsMember { get => field || Action == RemediationAction.Start; init; }
 
-    /// <summary>The alerts, other than <see cref="Alert"/>, that the cause explains. They give its step instead of their own.</summary>
-    public IReadOnlyList<Alert> AlsoExplains { get; init; } = [];
+    // The text.
 
-    /// <summary>Whether the endpoint fronts several members, so that only some of its requests are affected.</summary>
-    public bool IsPartial { get; init; }
+    /// <summary>
+    /// The predicate of a sentence about the ongoing fault, such as <c>is unresponsive</c>. Empty if the cause is not a fault.
+    /// </summary>
+    public string PresentTense { get; init; } = "";
 
-    /// <summary>Whether the evidence says what to do, so that it is shown even for a consequence.</summary>
-    public bool HasActionableEvidence { get; init; }
+    /// <summary>The same predicate for a resolved fault, such as <c>was unresponsive</c>.</summary>
+    public string PastTense { get; init; } = "";
+
+    /// <summary>A short form for lists of members, such as <c>down</c>. If null, the name of the endpoint state is used.</summary>
+    public string? ShortText { get; init; }
+
+    /// <summary>Formats the evidence that follows <see cref="PresentTense"/>. If null, the endpoint's state determines the text.</summary>
+    public Func<EndpointHealth, ClusterState, string>? FormatEvidence { get; init; }
+
+    // The rest follows from the definition.
+
+    public bool IsAboutData => Kind == CauseKind.Data;
+
+    public bool IsDegradation => Kind == CauseKind.Degradation;
+
+    public bool IsExporterSide => Kind == CauseKind.ExporterSide;
 
     /// <summary>Whether the evidence identifies something to fix. Otherwise, the first step is to investigate or to wait.</summary>
     public bool IsDetermined => Action is not (RemediationAction.Investigate or RemediationAction.Wait);
-
-    /// <summary>How well the cause explains other faults.</summary>
-    public Specificity Specificity { get; init; }
-
-    /// <summary>
-    /// Whether the problem is in the exporter's configuration, credentials or environment. Other etcd clients may be unaffected.
-    /// </summary>
-    public bool IsExporterSide { get; init; }
-
-    /// <summary>Whether the cause only states that an operation of the cluster probe fails.</summary>
-    public bool IsClusterProbeFailure { get; init; }
-
-    /// <summary>Whether the cause states that nothing but the exporter's user or configuration makes the cluster probe fail.</summary>
-    public bool IsMisconfiguration { get; init; }
-
-    /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
-    public bool StopsWrites { get; init; }
 
     /// <summary>Whether the endpoint cannot be connected to. This also applies to a member that is restarted for another reason.</summary>
     public bool IsConnectionFailure => State is { } state && EndpointStateTraits.Get(state).IsDisconnected;
@@ -143,19 +123,44 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <param name="name">The name of the cause, or null if the fault was recorded by a release that did not name causes.</param>
     /// <param name="alert">The alert name that was recorded with the fault.</param>
     /// <param name="state">The state of the endpoint, or null for a cluster-wide fault.</param>
-    public static Cause FromRecordedFault(string? name, string alert, EndpointState? state, StallLocation? location) =>
-        FindByName(name, alert, state)
-            ?? (state is { } knownState
-                ? EndpointCauses.All.LastOrDefault(definition => definition.Matches(knownState, location) && definition.Alert.Name == alert)
-                    ?? EndpointCauses.All.FirstOrDefault(
-                        definition => definition.State is null && definition.Alert.Name == alert
-                            && EndpointStateTraits.Get(knownState).IsNormal)
-                    ?? EndpointCauses.All.LastOrDefault(definition => definition.Matches(knownState, location))
-                    ?? EndpointCauses.Unknown
-                : ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing);
+    public static Cause FromRecordedFault(string? name, string alert, EndpointState? state, StallLocation? location)
+    {
+        if (name is not null && FindByName(name, alert, state) is { } named)
+        {
+            return named;
+        }
 
-    private static Cause? FindByName(string? name, string alert, EndpointState? state) => name is null ? null
-        : Index.ByName[name].MinBy(definition => (definition.Alert.Name != alert, definition.State != state));
+        // Early releases recorded no cause.
+        return state is { } endpointState ? InferEndpointCause(alert, endpointState, location) : InferClusterCause(alert);
+    }
+
+    /// <summary>Several definitions can share a name. The alert tells them apart, and then the state.</summary>
+    private static Cause? FindByName(string name, string alert, EndpointState? state) => Index.ByName[name]
+        .OrderByDescending(definition => definition.Alert.Name == alert)
+        .ThenByDescending(definition => definition.State == state)
+        .FirstOrDefault();
+
+    /// <summary>The last definition for a state is the one that needs no further evidence.</summary>
+    private static Cause InferEndpointCause(string alert, EndpointState state, StallLocation? location)
+    {
+        var forState = EndpointCauses.All.Where(definition => definition.Matches(state, location));
+        if (forState.LastOrDefault(definition => definition.Alert.Name == alert) is { } forStateAndAlert)
+        {
+            return forStateAndAlert;
+        }
+
+        // The fault of an endpoint in a normal state, such as a hash mismatch, has a definition without a state.
+        if (EndpointStateTraits.Get(state).IsNormal
+            && EndpointCauses.All.FirstOrDefault(definition => definition.State is null && definition.Alert.Name == alert) is { } forAlert)
+        {
+            return forAlert;
+        }
+
+        return forState.LastOrDefault() ?? EndpointCauses.Unknown;
+    }
+
+    private static Cause InferClusterCause(string alert) =>
+        ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing;
 
     /// <summary>
     /// An open incident looks up its causes many times per evaluation. The class is nested so that it is initialized after the causes.

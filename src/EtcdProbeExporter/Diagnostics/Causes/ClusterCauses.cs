@@ -11,7 +11,6 @@ internal static class ClusterCauses
         PastTense = "lost quorum",
         Specificity = Specificity.Consequence,
         StopsWrites = true,
-        HasActionableEvidence = true,
     };
 
     public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Investigate)
@@ -21,7 +20,6 @@ internal static class ClusterCauses
         Specificity = Specificity.Consequence,
         StopsWrites = true,
         StartsMember = true,
-        FindUrgency = static (_, _, _) => Urgency.NoLeader,
     };
 
     public static readonly Cause WritesFailing = new("writes_fail", AlertCatalog.ClusterWritesFailing, RemediationAction.Investigate)
@@ -29,7 +27,6 @@ internal static class ClusterCauses
         PresentTense = "is not accepting writes",
         PastTense = "did not accept writes",
         StepAssumesPeers = true,
-        IsClusterProbeFailure = true,
         Specificity = Specificity.Consequence,
         StopsWrites = true,
     };
@@ -39,7 +36,6 @@ internal static class ClusterCauses
         PresentTense = "is not serving reads",
         PastTense = "did not serve reads",
         StepAssumesPeers = true,
-        IsClusterProbeFailure = true,
         Specificity = Specificity.Consequence,
     };
 
@@ -50,8 +46,7 @@ internal static class ClusterCauses
             PresentTense = "is not fully monitored because of the exporter's own user or configuration",
             PastTense = "was not fully monitored because of the exporter's own user or configuration",
             Specificity = Specificity.Consequence,
-            IsExporterSide = true,
-            IsMisconfiguration = true,
+            Kind = CauseKind.ExporterSide,
         };
 
     public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Investigate)
@@ -83,8 +78,7 @@ internal static class ClusterCauses
     {
         PresentTense = "has a split brain",
         PastTense = "had a split brain",
-        IsConclusive = true,
-        IsAboutData = true,
+        Kind = CauseKind.Data,
     };
 
     public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
@@ -98,8 +92,7 @@ internal static class ClusterCauses
     {
         PresentTense = "violated a consistency guarantee",
         PastTense = "violated a consistency guarantee",
-        IsConclusive = true,
-        IsAboutData = true,
+        Kind = CauseKind.Data,
     };
 
     /// <summary>
@@ -111,4 +104,7 @@ internal static class ClusterCauses
         QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
         SplitBrainSuspected, ConsistencyViolated, ExporterMisconfigured,
     ];
+
+    /// <summary>Returns whether one observation proves the cause, however brief it was.</summary>
+    public static bool IsConclusive(Cause? cause) => cause == SplitBrain || cause == ConsistencyViolated;
 }

@@ -15,7 +15,7 @@ internal static partial class DegradationCauses
         PresentTense = "lacks CPU or memory",
         PastTense = "lacked CPU or memory",
         Specificity = Specificity.Vague,
-        IsDegradation = true,
+        Kind = CauseKind.Degradation,
         AlsoExplains = AlertCatalog.DiskLatencyAlerts,
     };
 

@@ -17,7 +17,7 @@ internal static partial class DegradationCauses
             PresentTense = "has a slow disk",
             PastTense = "had a slow disk",
             Specificity = Specificity.Vague,
-            IsDegradation = true,
+            Kind = CauseKind.Degradation,
             AlsoExplains = AlertCatalog.DiskAlerts,
         };
 

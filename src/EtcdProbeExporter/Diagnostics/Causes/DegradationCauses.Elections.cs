@@ -14,7 +14,7 @@ internal static partial class DegradationCauses
         PresentTense = "keeps electing leaders",
         PastTense = "kept electing leaders",
         Specificity = Specificity.Vague,
-        IsDegradation = true,
+        Kind = CauseKind.Degradation,
     };
 
     /// <summary>

@@ -20,7 +20,7 @@ internal static partial class DegradationCauses
         PresentTense = "is overloaded by clients",
         PastTense = "was overloaded by clients",
         Specificity = Specificity.Vague,
-        IsDegradation = true,
+        Kind = CauseKind.Degradation,
         AlsoExplains = AlertCatalog.DiskLatencyAlerts,
     };
 

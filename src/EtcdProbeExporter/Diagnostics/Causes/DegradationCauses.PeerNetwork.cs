@@ -18,7 +18,7 @@ internal static partial class DegradationCauses
         PresentTense = "has a slow or unreliable peer link",
         PastTense = "had a slow or unreliable peer link",
         Specificity = Specificity.Vague,
-        IsDegradation = true,
+        Kind = CauseKind.Degradation,
     };
 
     /// <summary>Finds the members whose own link is at fault.</summary>

@@ -108,7 +108,7 @@ internal static partial class EndpointCauses
             PastTense = "had data that differed from the other members",
             State = EndpointState.Corrupt,
             StopsWrites = true,
-            IsAboutData = true,
+            Kind = CauseKind.Data,
             AlsoExplains = [AlertCatalog.ConsistencyViolation],
             Condition = HasHashMismatch,
             StepRunbook = Cause.StartupRunbook,
@@ -139,7 +139,7 @@ internal static partial class EndpointCauses
         PastTense = "had a CORRUPT alarm",
         State = EndpointState.Corrupt,
         StopsWrites = true,
-        IsAboutData = true,
+        Kind = CauseKind.Data,
     };
 
     /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>

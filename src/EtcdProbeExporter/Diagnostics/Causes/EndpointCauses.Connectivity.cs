@@ -18,7 +18,7 @@ internal static partial class EndpointCauses
             PastTense = "could not be resolved (no DNS server responded to the exporter)",
             ShortText = "DNS server unresponsive",
             State = EndpointState.Unreachable,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.DnsUnresponsive),
         };
 
@@ -30,7 +30,7 @@ internal static partial class EndpointCauses
             PastTense = "could not be resolved (the DNS lookup returned no address)",
             ShortText = "no DNS record",
             State = EndpointState.Unreachable,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, cluster) => HasProblem(endpoint, ConnectionProblem.HostNotFound)
                 && (endpoint.IsResponding || !IsKnownToWork(endpoint.Probes, cluster)),
         };
@@ -43,7 +43,7 @@ internal static partial class EndpointCauses
             PastTense = "was configured with the wrong scheme (http or https)",
             ShortText = "wrong scheme",
             State = EndpointState.Unreachable,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             // The kind is unknown if the endpoint has never responded.
             Condition = static (endpoint, _) => HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse)
                 && endpoint.Probes.Kind is null,
@@ -63,7 +63,7 @@ internal static partial class EndpointCauses
             PastTense = "was not an etcd client port",
             ShortText = "not etcd",
             State = EndpointState.TlsError,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.NotEtcd),
         };
 

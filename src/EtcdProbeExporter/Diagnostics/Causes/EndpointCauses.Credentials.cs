@@ -15,7 +15,7 @@ internal static partial class EndpointCauses
             PresentTense = "requires a client certificate, but the exporter has none",
             PastTense = "required a client certificate, but the exporter had none",
             State = EndpointState.TlsError,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.NoClientCertificate),
         };
 
@@ -26,7 +26,7 @@ internal static partial class EndpointCauses
             PresentTense = "rejects the exporter's expired client certificate",
             PastTense = "rejected the exporter's expired client certificate",
             State = EndpointState.TlsError,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.ClientCertificateExpired),
         };
 
@@ -37,7 +37,7 @@ internal static partial class EndpointCauses
             PresentTense = "rejects the exporter's client certificate",
             PastTense = "rejected the exporter's client certificate",
             State = EndpointState.TlsError,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.ClientCertificateRejected),
         };
 
@@ -58,7 +58,7 @@ internal static partial class EndpointCauses
             PresentTense = "presents a certificate for a different hostname",
             PastTense = "presented a certificate for a different hostname",
             State = EndpointState.TlsError,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.CertificateNameMismatch),
         };
 
@@ -69,7 +69,7 @@ internal static partial class EndpointCauses
             PresentTense = "presents a certificate from a CA that the exporter does not trust",
             PastTense = "presented a certificate from a CA that the exporter did not trust",
             State = EndpointState.TlsError,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.CertificateUntrusted),
         };
 
@@ -87,7 +87,7 @@ internal static partial class EndpointCauses
             PresentTense = "requires authentication, but the exporter has no user configured",
             PastTense = "required authentication, but the exporter had no user configured",
             State = EndpointState.Unauthorized,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, _) =>
                 GetLatestFailures(endpoint).Any(last => last.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal)),
         };
@@ -99,11 +99,11 @@ internal static partial class EndpointCauses
             PresentTense = "rejects the exporter's user",
             PastTense = "rejected the exporter's user",
             State = EndpointState.Unauthorized,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
         };
 
     public static readonly Cause SlowLogin =
-        CreateLoginTimeout(EndpointState.Unknown, AlertCatalog.EndpointDown) with { IsExporterSide = true };
+        CreateLoginTimeout(EndpointState.Unknown, AlertCatalog.EndpointDown) with { Kind = CauseKind.ExporterSide };
 
     public static readonly Cause LateResponsesToLogin = CreateLoginTimeout(EndpointState.Unresponsive, AlertCatalog.EndpointDown) with
     {

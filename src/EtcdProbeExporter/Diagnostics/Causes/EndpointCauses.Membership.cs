@@ -21,7 +21,7 @@ internal static partial class EndpointCauses
             PastTense = "was removed from the cluster but was still probed",
             ShortText = "removed",
             State = EndpointState.Unreachable,
-            IsExporterSide = true,
+            Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, cluster) => endpoint is { LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
                 && cluster.View is { MemberList: { Count: > 0 } list }
                 && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
@@ -35,9 +35,8 @@ internal static partial class EndpointCauses
         PastTense = "was in the original cluster, but the other endpoints formed a new one",
         State = EndpointState.Foreign,
         Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
-        IsAboutData = true,
+        Kind = CauseKind.Data,
         AlsoExplains = [AlertCatalog.SplitBrainPage],
-        FindUrgency = static (_, _, _) => Urgency.DataAtRisk,
     };
 
     public static readonly Cause ForeignCluster =
@@ -47,7 +46,7 @@ internal static partial class EndpointCauses
             PresentTense = "belongs to another cluster",
             PastTense = "belonged to another cluster",
             State = EndpointState.Foreign,
-            IsAboutData = true,
+            Kind = CauseKind.Data,
             AlsoExplains = [AlertCatalog.SplitBrainPage],
         };
 

@@ -16,7 +16,7 @@ internal static partial class EndpointCauses
         ShortText = "some requests time out",
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
-        IsPartial = true,
+        Kind = CauseKind.BehindProxy,
         FormatEvidence = EndpointFindings.DescribeFailures,
     };
 
@@ -39,7 +39,7 @@ internal static partial class EndpointCauses
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
-        IsPartial = true,
+        Kind = CauseKind.BehindProxy,
         FormatEvidence = static (endpoint, cluster) => StallMessages.DescribeSlowEndpoint(endpoint, cluster).Evidence,
         Symptom = SymptomKind.Slowness,
     };

@@ -16,7 +16,6 @@ internal static partial class EndpointCauses
         PastTense = "responded to heartbeats but did not append entries",
         StepAssumesPeers = true,
         ShortText = "not appending entries",
-        IsMatchedByRules = true,
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Wal, StallLocation.Undetermined],
         Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true }

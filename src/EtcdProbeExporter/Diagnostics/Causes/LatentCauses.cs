@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
@@ -20,22 +19,12 @@ internal static class LatentCauses
         new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate)
         {
             RequiredEvidence = "The member's peer certificate or its CA expires soon, or has expired.",
-
-            // Existing peer connections keep working, so the first symptoms are failed lease renewals or a member that cannot rejoin.
-            FindUrgency = static (finding, findings, _) => finding.Expiry is { HasExpired: true } && findings.Any(other => other.IsFault)
-                && !findings.Any(other => other.Cause == EndpointCauses.Down || other.Cause is { StopsWrites: true, IsDetermined: true })
-                    ? Urgency.BlocksRecovery
-                    : null,
         };
 
     public static readonly Cause ClientCertificateExpiring =
         new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate)
         {
             RequiredEvidence = "The exporter's client certificate expires soon, or has expired.",
-
-            // Certificates that were issued together expire together. etcd's own come first, because all of its clients depend on them.
-            FindUrgency = static (finding, findings, _) =>
-                findings.Any(other => ExpiresWith(finding, other)) ? Urgency.Later : null,
         };
 
     public static readonly Cause CredentialsUnusable =
@@ -54,11 +43,6 @@ internal static class LatentCauses
         new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Start, RemediationTarget.Member)
         {
             RequiredEvidence = "A member was added but has never started.",
-            FindUrgency = static (_, findings, state) => IsMissingForQuorum(findings, state) ? Urgency.BlocksRecovery : null,
-
-            // A member has no name until it starts.
-            FormatMembers = static view => DisplayFormat.JoinNames(
-                [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]),
             StepRunbook = Cause.StartupRunbook,
         };
 
@@ -115,7 +99,6 @@ internal static class LatentCauses
         new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
         {
             RequiredEvidence = "The file system of disk.path is almost full.",
-            FindUrgency = static (_, findings, state) => MayKeepMemberDown(findings, state) ? Urgency.BlocksRecovery : null,
         };
 
     public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Investigate)
@@ -138,25 +121,6 @@ internal static class LatentCauses
         RequiredEvidence = "The newest backup is much smaller than the earlier ones.",
     };
 
-    /// <summary>A member that is down must be started in any case, so that step stays first.</summary>
-    private static bool IsLeaderlessWithAllRunning(IReadOnlyList<Finding> findings, ClusterState state) =>
-        !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
-        && !findings.Any(other => other.Cause == EndpointCauses.Down);
-
-    /// <summary>Whether the member that never started explains a lost quorum, or is the only one that is missing.</summary>
-    private static bool IsMissingForQuorum(IReadOnlyList<Finding> findings, ClusterState state) =>
-        (state.View.FailureTolerance < 0 && IsLeaderlessWithAllRunning(findings, state))
-        || (state.View.FailureTolerance <= 0 && findings.All(other => !other.IsFault || other.IsAlwaysConsequence
-            || (other.Endpoint is { } endpoint && state.View.Mismatch.NotInMemberList.Contains(endpoint))));
-
-    private static bool MayKeepMemberDown(IReadOnlyList<Finding> findings, ClusterState state) =>
-        findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
-        && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
-        && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }; // Members on other nodes can restore quorum sooner.
-
-    /// <summary>Returns whether the other finding is about a certificate of etcd that expires at most a day after the exporter's.</summary>
-    private static bool ExpiresWith(Finding exporterCertificate, Finding other) =>
-        other.Cause?.Target is RemediationTarget.Certificate or RemediationTarget.PeerCertificate
-        && other.Level <= exporterCertificate.Level
-        && other.Expiry?.NotAfter - exporterCertificate.Expiry?.NotAfter <= TimeSpan.FromDays(1);
+    /// <summary>Returns whether the cause is <see cref="NeverStarted"/> or its variant for a learner.</summary>
+    public static bool IsNeverStarted(Cause? cause) => cause == NeverStarted || cause == LearnerNeverStarted;
 }

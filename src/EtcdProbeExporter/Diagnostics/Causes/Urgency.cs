@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-/// <summary>The first criterion of the <see cref="Ranking"/>, most urgent first.</summary>
+/// <summary>The order in which the <see cref="Ranking"/> addresses problems, most urgent first.</summary>
 internal enum Urgency
 {
     /// <summary>Other steps could destroy the only copy of the data.</summary>
@@ -31,11 +31,11 @@ internal enum Urgency
     Consequence,
 
     /// <summary>A fault on the exporter's side while a member reports no leader, which fixing the exporter would not change.</summary>
-    Deferred,
+    ExporterWhileLeaderless,
 
     /// <summary>A problem that has not caused a fault yet.</summary>
     Prevention,
 
-    /// <summary>Such a problem whose step follows that of another one.</summary>
-    Later,
+    /// <summary>The exporter's certificate expires together with one of etcd's, which must be renewed first.</summary>
+    ExporterCertificateAfterEtcd,
 }

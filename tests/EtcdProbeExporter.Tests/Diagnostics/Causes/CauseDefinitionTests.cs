@@ -40,9 +40,10 @@ public sealed class CauseDefinitionTests
     [Fact]
     public void Degradation_has_no_disruptive_step() => DegradationCauses.All.Should().NotContain(cause => cause.IsDisruptive);
 
+    /// <summary>The first sentence says to wait, so another must say what to do if that does not help.</summary>
     [Fact]
-    public void No_step_says_only_to_wait() => Definitions.Where(cause => cause.Action == RemediationAction.Wait)
-        .Select(cause => cause.StepTemplate).Should().NotBeEmpty().And.AllSatisfy(step => step.Should().Contain(". If "));
+    public void Step_that_says_to_wait_has_a_second_sentence() => Definitions.Where(cause => cause.Action == RemediationAction.Wait)
+        .Select(cause => cause.StepTemplate).Should().NotBeEmpty().And.AllSatisfy(step => step.Should().MatchRegex(@"\.\s+\p{Lu}"));
 
     /// <summary>The gate denies these steps while data may differ.</summary>
     [Fact]

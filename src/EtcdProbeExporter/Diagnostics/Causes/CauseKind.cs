@@ -1,0 +1,23 @@
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>What a <see cref="Cause"/> is about.</summary>
+internal enum CauseKind
+{
+    /// <summary>A problem that needs none of the special treatment below. Most causes are of this kind.</summary>
+    General,
+
+    /// <summary>
+    /// Evidence that the members' data differs or that data was lost. It ranks above all other causes, and no step for another cause
+    /// starts, stops or restarts a member meanwhile.
+    /// </summary>
+    Data,
+
+    /// <summary>A resource that cannot keep up. See <see cref="DegradationCauses"/>.</summary>
+    Degradation,
+
+    /// <summary>A problem in the exporter's configuration, credentials or environment. Other etcd clients may be unaffected.</summary>
+    ExporterSide,
+
+    /// <summary>A problem behind an endpoint that fronts several members, so that only some of its requests are affected.</summary>
+    BehindProxy,
+}
