@@ -29,16 +29,13 @@ internal static class Ranking
             // The more severe problem, except during an outage, when only the time that it takes to bring a member back matters.
             .ThenBy(finding => hasOutage ? Severity.Critical : finding.Level)
 
-            // A resource that is known to be slow precedes slowness without a known cause.
+            // A resource that is known to be slow precedes slowness without a known cause, and a standing warning such as an old backup.
             .ThenByDescending(finding => finding.Cause!.IsDegradation)
-
-            // Slowness that was followed over a window precedes that of the latest probes, which moves from member to member.
-            .ThenByDescending(finding => finding.Impact is not null)
 
             // The cause that says more about what is wrong.
             .ThenBy(finding => finding.Cause!.Specificity)
 
-            // The actions are declared in the order in which to take them.
+            // The quickest and safest action. For example, a member that only needs to be started is brought back first.
             .ThenBy(finding => finding.Step!.Action)
 
             // The older problem, so that a new one does not change the step while an operator follows it.
