@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Causes;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -20,12 +21,31 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
             return null;
         }
 
-        var isCritical = diagnosis.Findings.Any(finding => finding is { Level: Severity.Critical, IsFault: true });
-        var rank = problem.IsAboutData ? DataRank
-            : cause.IsExporterSide ? 1
-            : 2 + (isCritical ? 2 : 0) + (cause.RequiredEvidence.Length > 0 ? 1 : 0);
         var step = problem.IsFault ? diagnosis.FirstStep : problem.Step;
-        return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, rank);
+        return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, GetRank(problem, cause, diagnosis));
+    }
+
+    private static int GetRank(Finding problem, Cause cause, Diagnosis diagnosis)
+    {
+        if (problem.IsAboutData)
+        {
+            return DataRank;
+        }
+
+        if (cause.IsExporterSide)
+        {
+            return 1;
+        }
+
+        var isCritical = diagnosis.Findings.Any(finding => finding is { Level: Severity.Critical, IsFault: true });
+        var hasEvidence = cause.RequiredEvidence.Length > 0;
+        return (isCritical, hasEvidence) switch
+        {
+            (true, true) => 5,
+            (true, false) => 4,
+            (false, true) => 3,
+            (false, false) => 2,
+        };
     }
 
     private static IEnumerable<string> Describe(Finding problem, Diagnosis diagnosis)

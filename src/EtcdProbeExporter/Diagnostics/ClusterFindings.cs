@@ -88,7 +88,7 @@ internal static class ClusterFindings
 
     private static IEnumerable<Finding> CheckSplitBrain(ClusterState state)
     {
-        var (splitBrain, view) = (state.SplitBrain, state.View);
+        var splitBrain = state.SplitBrain;
         switch (splitBrain.State)
         {
             case SplitBrainState.Confirmed:
@@ -100,19 +100,26 @@ internal static class ClusterFindings
             case SplitBrainState.StaleLeader:
                 foreach (var claim in splitBrain.StaleClaims)
                 {
-                    var trueLeader = splitBrain.ActualLeader is { } leader
-                        ? $"{leader.Endpoint} ({leader.MemberName}) at "
-                            + SplitBrainDetector.FormatSuccessorTerm(leader.Term, splitBrain.StaleClaims)
-                        : view.Leader is { } agreedLeader ? $"{agreedLeader.Endpoint} ({agreedLeader.MemberName})" : "another member";
                     yield return Finding.CreateFault(
                         EndpointCauses.StaleLeader,
                         claim.Endpoint,
                         $"{claim.Endpoint} ({claim.MemberName}) is a stale leader at term {claim.Term}, and the cluster follows "
-                            + trueLeader);
+                            + DescribeActualLeader(state));
                 }
 
                 break;
         }
+    }
+
+    private static string DescribeActualLeader(ClusterState state)
+    {
+        if (state.SplitBrain.ActualLeader is { } leader)
+        {
+            return $"{leader.Endpoint} ({leader.MemberName}) at "
+                + SplitBrainDetector.FormatSuccessorTerm(leader.Term, state.SplitBrain.StaleClaims);
+        }
+
+        return state.View.Leader is { } agreedLeader ? $"{agreedLeader.Endpoint} ({agreedLeader.MemberName})" : "another member";
     }
 
     private static IEnumerable<Finding> CheckViolations(ClusterState state) =>
@@ -124,7 +131,8 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> CheckAvailability(ClusterState state)
     {
         var view = state.View;
-        var (put, get) = (state.Probes.GetClusterFailure(ProbeOperation.Put), state.Probes.GetClusterFailure(ProbeOperation.Get));
+        var put = state.Probes.GetClusterFailure(ProbeOperation.Put);
+        var get = state.Probes.GetClusterFailure(ProbeOperation.Get);
         if (StallMessages.DescribeClusterApplyStall(state) is { } nothingApplied)
         {
             yield return CreateFault(ClusterCauses.ApplyStalled, nothingApplied);
@@ -179,10 +187,12 @@ internal static class ClusterFindings
 
         foreach (var member in view.MemberList?.Where(m => m.NeverStarted) ?? [])
         {
+            var role = member.IsLearner ? "learner" : "member";
+
             // The member has no name until it starts, so only its peer URL tells an operator which node it is.
             yield return CreateFinding(
                 member.IsLearner ? LatentCauses.LearnerNeverStarted : LatentCauses.NeverStarted,
-                $"{(member.IsLearner ? "learner" : "member")} {MemberNames.Format(member.Id, view.MemberList)} was added but has never started",
+                $"{role} {MemberNames.Format(member.Id, view.MemberList)} was added but has never started",
                 member.PeerUrls.Count > 0 ? $"peer URL {string.Join(", ", member.PeerUrls)}" : "");
         }
 
@@ -251,11 +261,11 @@ internal static class ClusterFindings
 
     private static IEnumerable<Finding> CheckDiscoveryLimit(ClusterState state)
     {
-        if (state.MembersOverDiscoveryLimit is > 0 and var unprobed)
+        if (state.MembersOverDiscoveryLimit > 0)
         {
             yield return CreateFinding(
                 LatentCauses.MemberListsDiffer,
-                $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and {unprobed} are not");
+                $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and {state.MembersOverDiscoveryLimit} are not");
         }
     }
 
@@ -292,16 +302,28 @@ internal static class ClusterFindings
     }
 
     // Such releases stay in use for years, and operators get no other warning before data is lost.
-    private static IEnumerable<Finding> CheckKnownBugs(ClusterState state) =>
-        state.View.Members.All(member => !EtcdReleaseNotes.MayLoseData(member.Status.Version)) ? [] : // The common case.
-        from release in RunningReleases.FromState(state).Groups
-        let notes = EtcdReleaseNotes.Find(release.Key, ReleaseNoteKind.DataLoss).OrderBy(note => note.IsRare).ToList()
-        where notes.Count > 0
-        let summary = $"{RunningReleases.FormatGroup(release)}, which has known data loss or inconsistency bugs"
-        let evidence = $"{string.Join("; ", notes.Select(note => note.Description))}. Fixed in {notes.Max(note => note.FixedIn)}"
-        select notes.TrueForAll(note => note.IsRare)
-            ? CreateNote(AlertCatalog.VersionsDiffer, summary) with { Evidence = evidence }
-            : CreateFinding(LatentCauses.DataLossBug, summary, evidence);
+    private static IEnumerable<Finding> CheckKnownBugs(ClusterState state)
+    {
+        if (!state.View.Members.Any(member => EtcdReleaseNotes.MayLoseData(member.Status.Version)))
+        {
+            yield break; // The common case.
+        }
+
+        foreach (var release in RunningReleases.FromState(state).Groups)
+        {
+            var notes = EtcdReleaseNotes.Find(release.Key, ReleaseNoteKind.DataLoss).OrderBy(note => note.IsRare).ToList();
+            if (notes.Count == 0)
+            {
+                continue;
+            }
+
+            var summary = $"{RunningReleases.FormatGroup(release)}, which has known data loss or inconsistency bugs";
+            var evidence = $"{string.Join("; ", notes.Select(note => note.Description))}. Fixed in {notes.Max(note => note.FixedIn)}";
+            yield return notes.TrueForAll(note => note.IsRare)
+                ? CreateNote(AlertCatalog.VersionsDiffer, summary) with { Evidence = evidence }
+                : CreateFinding(LatentCauses.DataLossBug, summary, evidence);
+        }
+    }
 
     private static Finding CreateFault(Cause cause, string summary, string evidence = "") =>
         Finding.CreateFault(cause, null, summary, evidence);

@@ -13,7 +13,8 @@ internal static class DiskSpaceFinding
     /// <summary>Returns the finding, or null if there is enough space or the free space is unknown.</summary>
     public static Finding? Evaluate(DiskSnapshot disk, Thresholds thresholds)
     {
-        var (page, ticket) = (GetThreshold("EtcdDiskSpaceLow.page"), GetThreshold("EtcdDiskSpaceLow.ticket"));
+        var page = GetThreshold("EtcdDiskSpaceLow.page");
+        var ticket = GetThreshold("EtcdDiskSpaceLow.ticket");
         if (disk.Space is not { TotalBytes: > 0 } space || !IsBelow(ticket))
         {
             return null;
@@ -21,15 +22,16 @@ internal static class DiskSpaceFinding
 
         // A large disk can be below the critical ratio and still have room for etcd, so only the absolute limits mean full.
         var isFull = space.FreeBytes < page.Bytes || space.Inodes is { Free: < MinFreeInodes };
-        var cause = isFull ? LatentCauses.DiskFull
-            : IsBelow(page) ? LatentCauses.DiskSpaceLow with { Alert = AlertCatalog.DiskSpaceLowPage }
-            : LatentCauses.DiskSpaceLow;
-        return Finding.Create(
-            cause,
-            null,
-            $"the disk on the exporter's node ({disk.DirectoryPath}) is {(isFull ? "almost full" : "running out of space")}",
-            $"{DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free"
-                + (space.Inodes is var (free, total) && free < total * ticket.Ratio ? $", {free} of {total} inodes free" : ""));
+        var lowSpace = IsBelow(page) ? LatentCauses.DiskSpaceLow with { Alert = AlertCatalog.DiskSpaceLowPage } : LatentCauses.DiskSpaceLow;
+        var cause = isFull ? LatentCauses.DiskFull : lowSpace;
+        var summary = $"the disk on the exporter's node ({disk.DirectoryPath}) is {(isFull ? "almost full" : "running out of space")}";
+        var evidence = $"{DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free";
+        if (space.Inodes is { } inodes && inodes.Free < inodes.Total * ticket.Ratio)
+        {
+            evidence += $", {inodes.Free} of {inodes.Total} inodes free";
+        }
+
+        return Finding.Create(cause, null, summary, evidence);
 
         bool IsBelow((double Ratio, double Bytes) threshold) =>
             space.FreeBytes < Math.Max(threshold.Bytes, space.TotalBytes * threshold.Ratio)

@@ -48,10 +48,12 @@ internal static class DisplayFormat
     /// <summary>Formats a size in powers of 1000, as etcdctl does: 20 kB, 2.1 GB.</summary>
     public static string FormatBytes(long bytes)
     {
-        var (value, unit) = ((double)bytes, 0);
+        var value = (double)bytes;
+        var unit = 0;
         while (value >= 1000 && unit < Units.Length - 1)
         {
-            (value, unit) = (value / 1000, unit + 1);
+            value /= 1000;
+            unit++;
         }
 
         return value.ToString(value < 10 && unit > 0 ? "0.0" : "0", CultureInfo.InvariantCulture) + " " + Units[unit];
@@ -174,7 +176,8 @@ internal static class DisplayFormat
     /// <summary>Summarizes the cluster in one line: whether it is writable, its leader and its failure tolerance.</summary>
     public static string FormatClusterSummary(Diagnosis diagnosis)
     {
-        var (state, view) = (diagnosis.State, diagnosis.State.View);
+        var state = diagnosis.State;
+        var view = diagnosis.State.View;
         var writable = diagnosis.IsWritable switch
         {
             true => "writable",
@@ -186,10 +189,7 @@ internal static class DisplayFormat
             return $"{writable}, member status unknown (probed only through {string.Join(" and ", state.Probes.Endpoints.Select(e => GetPluralName(e.Kind)).Distinct())})";
         }
 
-        var leader = view.Leader is { } l
-            ? $"leader {MemberNames.Format(l, view.MemberList)}"
-                + (l.Endpoint.Length > 0 && !MemberNames.IsShared(l.MemberName, view.MemberList) ? $" ({l.Endpoint})" : "")
-            : view.HasLeader is null ? "leader unknown" : "no leader";
+        var leader = FormatLeader(view);
         var term = state.Term is { } t ? $" at term {t}" : "";
         var tolerance = view.FailureTolerance switch
         {
@@ -217,4 +217,16 @@ internal static class DisplayFormat
     private static string GetMajorMinor(string version) => string.Join('.', version.Split('.').Take(2));
 
     private static string GetPluralName(EndpointKind? kind) => kind == EndpointKind.Proxy ? "gRPC proxies" : "etcd-compatible servers";
+
+    private static string FormatLeader(ClusterView view)
+    {
+        if (view.Leader is not { } leader)
+        {
+            return view.HasLeader is null ? "leader unknown" : "no leader";
+        }
+
+        var name = MemberNames.Format(leader, view.MemberList);
+        var showsEndpoint = leader.Endpoint.Length > 0 && !MemberNames.IsShared(leader.MemberName, view.MemberList);
+        return showsEndpoint ? $"leader {name} ({leader.Endpoint})" : $"leader {name}";
+    }
 }

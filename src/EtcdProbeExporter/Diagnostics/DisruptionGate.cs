@@ -32,19 +32,29 @@ internal static class DisruptionGate
         }
 
         // Nothing is known about a gap between evaluations, so evidence has not held across it.
-        var previous = now - memory.EvaluatedAt <= memory.MaxSampleAge ? memory.Suspects : memory.Suspects.Clear();
+        var followsWithoutGap = memory.EvaluatedAt is { } evaluatedAt && now - evaluatedAt <= memory.MaxSampleAge;
+        var previous = followsWithoutGap ? memory.Suspects : memory.Suspects.Clear();
         var candidates = findings.Where(f => f.Cause is { IsDisruptive: true } && state.FindEndpoint(f.Endpoint) is not null)
             .OrderBy(f => f.Cause!.Specificity).DistinctBy(f => f.Endpoint)
             .Select(f => (Endpoint: state.FindEndpoint(f.Endpoint)!, Cause: f.Cause!)).ToList();
-        var (suspects, denials) = (previous.Clear(), ImmutableDictionary<string, GateDenial>.Empty);
+        var suspects = previous.Clear();
+        var denials = ImmutableDictionary<string, GateDenial>.Empty;
         var next = memory with { EvaluatedAt = now };
         (string Endpoint, RemediationAction Action)? approved = null;
         foreach (var (endpoint, cause) in candidates)
         {
             var others = state.View.Voters?.Where(v => !candidates.Exists(c => c.Endpoint.PointsTo(v.Member)));
-            var denial = FindBroaderProblem(state, findings)
-                ?? (isDataAtRisk && !cause.IsAboutData ? GateDenial.DataAtRisk
-                    : HaveQuorum(others, state, memory) ? null : GateDenial.NeededForQuorum);
+            var denial = FindBroaderProblem(state, findings);
+            if (denial is null && isDataAtRisk && !cause.IsAboutData)
+            {
+                denial = GateDenial.DataAtRisk;
+            }
+
+            if (denial is null && !HaveQuorum(others, state, memory))
+            {
+                denial = GateDenial.NeededForQuorum;
+            }
+
             var evidence = FindEvidence(endpoint, cause, state, memory);
             if (denial is not null || evidence is null || now - evidence.EndedAt > memory.MaxSampleAge)
             {
@@ -84,12 +94,25 @@ internal static class DisruptionGate
         && IsReplacement(suspect.Cause) == IsReplacement(cause)
         && (IsReplacement(cause) || !HasPutSucceededSince(suspect.Since, id, state));
 
-    private static GateDenial? FindBroaderProblem(ClusterState state, IReadOnlyList<Finding> findings) =>
-        findings.Any(f => f.Expiry is { HasExpired: true }) ? GateDenial.ExpiredCertificate
-        : state.SplitBrain.State is SplitBrainState.Suspected or SplitBrainState.Confirmed ? GateDenial.SplitBrain
-        : state.View.FailureTolerance < 0 && state.Probes.IsWritable != true ? GateDenial.NoQuorum
-        : state.View.FailureTolerance < 0 || !state.View.HasEffectiveLeader ? GateDenial.NeededForQuorum
-        : null;
+    private static GateDenial? FindBroaderProblem(ClusterState state, IReadOnlyList<Finding> findings)
+    {
+        if (findings.Any(f => f.Expiry is { HasExpired: true }))
+        {
+            return GateDenial.ExpiredCertificate;
+        }
+
+        if (state.SplitBrain.State is SplitBrainState.Suspected or SplitBrainState.Confirmed)
+        {
+            return GateDenial.SplitBrain;
+        }
+
+        if (state.View.FailureTolerance < 0)
+        {
+            return state.Probes.IsWritable == true ? GateDenial.NeededForQuorum : GateDenial.NoQuorum;
+        }
+
+        return state.View.HasEffectiveLeader ? null : GateDenial.NeededForQuorum;
+    }
 
     /// <summary>
     /// Whether the given voting members form a quorum. A member does not count if it is not probed, has not responded recently, or has a
@@ -114,8 +137,14 @@ internal static class DisruptionGate
         {
             // A comparison names an endpoint. Once the member there has been replaced, the same comparison says nothing about the new one.
             var isOutdated = memory.LastAdvised is { } last && last.MemberId != id && ReferenceEquals(last.Hashes, state.HashComparison);
-            return !isOutdated && GetResult(probes, ProbeOperation.GetLocal, ProbeOperation.Status) is { } response
-                && !response.Failure.IsUnresponsive() ? new Evidence(id, response.SentAt, response.EndedAt) : null;
+            if (isOutdated
+                || GetResult(probes, ProbeOperation.GetLocal, ProbeOperation.Status) is not { } response
+                || response.Failure.IsUnresponsive())
+            {
+                return null;
+            }
+
+            return new Evidence(id, response.SentAt, response.EndedAt);
         }
 
         if (GetPuts(id, state).Any(put => put.Last is { Succeeded: true }))
@@ -124,10 +153,14 @@ internal static class DisruptionGate
         }
 
         // Puts are mostly skipped during an alarm, so the status that reports the alarm is the evidence.
-        return endpoint.Traits.HasAlarm
-            ? probes.Sample is { Status.Alarms.Count: > 0 } sample ? new Evidence(id, sample.SentAt, sample.ReceivedAt) : null
-            : GetResult(probes, ProbeOperation.Put, ProbeOperation.Get) is { Succeeded: false, IsExporterSpecific: false } failure
-                ? new Evidence(id, failure.SentAt, failure.EndedAt) : null;
+        if (endpoint.Traits.HasAlarm)
+        {
+            return probes.Sample is { Status.Alarms.Count: > 0 } sample ? new Evidence(id, sample.SentAt, sample.ReceivedAt) : null;
+        }
+
+        return GetResult(probes, ProbeOperation.Put, ProbeOperation.Get) is { Succeeded: false, IsExporterSpecific: false } failure
+            ? new Evidence(id, failure.SentAt, failure.EndedAt)
+            : null;
     }
 
     /// <summary>Returns the latest result of an operation, or of the fallback if the operation is not probed or has no result.</summary>

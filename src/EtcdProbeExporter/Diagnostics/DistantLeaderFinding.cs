@@ -13,9 +13,13 @@ internal static class DistantLeaderFinding
     public static IEnumerable<Finding> Evaluate(ClusterState state, Thresholds thresholds)
     {
         if (state.View is not { Leader: { } leader, Voters: { Count: > 2 } voters }
-            || state.FindEndpoint(leader.Endpoint) is not { } endpoint
-            || GetDistanceToQuorum(endpoint, voters) is not { } distance
-            || 2 * distance < thresholds.SlowRequest) // A write through a follower takes two round trips.
+            || state.FindEndpoint(leader.Endpoint) is not { } endpoint)
+        {
+            return [];
+        }
+
+        // A write through a follower takes two round trips.
+        if (GetDistanceToQuorum(endpoint, voters) is not { } distance || 2 * distance < thresholds.SlowRequest)
         {
             return [];
         }

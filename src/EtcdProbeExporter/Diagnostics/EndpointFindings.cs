@@ -14,7 +14,9 @@ internal static class EndpointFindings
 {
     public static IEnumerable<Finding> Evaluate(CauseContext context)
     {
-        var (endpoint, state, thresholds) = (context.Endpoint, context.State, context.Memory.Thresholds);
+        var endpoint = context.Endpoint;
+        var state = context.State;
+        var thresholds = context.Memory.Thresholds;
         if (IsLeaving(endpoint.Probes, state.View))
         {
             return [];
@@ -71,7 +73,9 @@ internal static class EndpointFindings
             yield break; // CheckRecurrence reports it.
         }
 
-        var (probes, label, endpointName) = (endpoint.Probes, endpoint.Label, DisplayFormat.FormatEndpoint(endpoint.Probes, state.View));
+        var probes = endpoint.Probes;
+        var label = endpoint.Label;
+        var endpointName = DisplayFormat.FormatEndpoint(endpoint.Probes, state.View);
         if (EndpointCauses.Find(context) is { } cause)
         {
             // Reported once, for the cluster.
@@ -101,7 +105,8 @@ internal static class EndpointFindings
     /// <summary>Reports an endpoint that works now, but keeps failing or being restarted. Only flapping is a fault.</summary>
     private static IEnumerable<Finding> CheckRecurrence(EndpointHealth endpoint, ClusterState state)
     {
-        var (restarts, outages) = (endpoint.Restarts, endpoint.Outages);
+        var restarts = endpoint.Restarts;
+        var outages = endpoint.Outages;
         if (endpoint.Traits.IsUsable && (restarts.IsRepeated || outages.IsFlapping))
         {
             var cause = restarts.IsRepeated ? EndpointCauses.FindForRestarts(endpoint, state) : EndpointCauses.Flapping;
@@ -116,7 +121,8 @@ internal static class EndpointFindings
     /// <summary>Returns the summary and the evidence for the cause of an endpoint's state.</summary>
     private static (string Summary, string Evidence) Describe(Cause cause, EndpointHealth endpoint, ClusterState state)
     {
-        var (probes, endpointName) = (endpoint.Probes, DisplayFormat.FormatEndpoint(endpoint.Probes, state.View));
+        var probes = endpoint.Probes;
+        var endpointName = DisplayFormat.FormatEndpoint(endpoint.Probes, state.View);
         var summary = $"{endpointName} {cause.PresentTense}";
         return cause.State switch
         {
@@ -149,9 +155,16 @@ internal static class EndpointFindings
         return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "reported by a rejected write";
     }
 
-    public static string DescribeDatabaseSize(EndpointSnapshot probes) => probes.Status is not { } status ? ""
-        : $"database size {DisplayFormat.FormatBytes(status.DbSize)}, in use {DisplayFormat.FormatBytes(status.DbSizeInUse)}"
-            + (DatabaseQuota.Find(probes) is { } quota ? $", quota {DisplayFormat.FormatBytes(quota)}" : "");
+    public static string DescribeDatabaseSize(EndpointSnapshot probes)
+    {
+        if (probes.Status is not { } status)
+        {
+            return "";
+        }
+
+        var size = $"database size {DisplayFormat.FormatBytes(status.DbSize)}, in use {DisplayFormat.FormatBytes(status.DbSizeInUse)}";
+        return DatabaseQuota.Find(probes) is { } quota ? $"{size}, quota {DisplayFormat.FormatBytes(quota)}" : size;
+    }
 
     private static string FormatClusterId(ulong? id) => id is { } known ? EtcdId.Format(known) : "unknown";
 
@@ -215,7 +228,8 @@ internal static class EndpointFindings
             return [];
         }
 
-        var (endpointName, lease) = (DisplayFormat.FormatEndpoint(probes, state.View), probes.Lease!);
+        var endpointName = DisplayFormat.FormatEndpoint(probes, state.View);
+        var lease = probes.Lease!;
         return
         [
             problem switch
@@ -257,14 +271,14 @@ internal static class EndpointFindings
         if (DatabaseQuota.Find(probes) is { } quota && thresholds.EvaluateQuota(size, quota) is { } severity)
         {
             var history = DatabaseQuota.DescribeUncompactedHistory(probes);
+            var isCritical = severity == Severity.Critical;
+            var cause = history switch
+            {
+                null => isCritical ? LatentCauses.DatabaseFillingUp : LatentCauses.DatabaseQuotaLow,
+                _ => isCritical ? LatentCauses.FillingUpWithoutCompaction : LatentCauses.NotCompacted,
+            };
             yield return Finding.Create(
-                (severity == Severity.Critical, history is null) switch
-                {
-                    (true, true) => LatentCauses.DatabaseFillingUp,
-                    (false, true) => LatentCauses.DatabaseQuotaLow,
-                    (true, false) => LatentCauses.FillingUpWithoutCompaction,
-                    (false, false) => LatentCauses.NotCompacted,
-                },
+                cause,
                 probes.Address.Label,
                 $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its {DisplayFormat.FormatBytes(quota)} quota",
                 $"{DisplayFormat.FormatBytes(inUse)} in use{history}");

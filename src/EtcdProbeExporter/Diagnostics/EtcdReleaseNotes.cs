@@ -144,9 +144,8 @@ internal static class EtcdReleaseNotes
     public static Version? ParseVersion(string version)
     {
         var end = version.AsSpan().IndexOfAny('-', '+');
-        return Version.TryParse(end < 0 ? version : version[..end], out var release) && release is { Build: >= 0, Revision: < 0 }
-            ? release
-            : null;
+        var withoutSuffix = end < 0 ? version : version[..end];
+        return Version.TryParse(withoutSuffix, out var release) && release is { Build: >= 0, Revision: < 0 } ? release : null;
     }
 
     private static EtcdReleaseNote CreateNote(string from, string? to, ReleaseNoteKind kind, string description, string source) =>

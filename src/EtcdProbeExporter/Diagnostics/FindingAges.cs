@@ -20,20 +20,42 @@ internal sealed class FindingAges(IReadOnlyDictionary<(string Cause, string? End
             return (None, findings);
         }
 
-        var (now, next) = (state.Probes.TakenAt, new Dictionary<(string, string?), Instant>());
-        return (new FindingAges(next), findings.ConvertAll(finding => finding.Cause is { } cause ? AddAge(finding, cause) : finding));
-
-        Finding AddAge(Finding finding, Cause cause)
+        var now = state.Probes.TakenAt;
+        var nextFoundSince = new Dictionary<(string, string?), Instant>();
+        var aged = new List<Finding>(findings.Count);
+        foreach (var finding in findings)
         {
-            var key = (cause.Name, finding.Endpoint);
-            var since = next[key] = Instant.Min(foundSince.GetValueOrDefault(key, now), now);
-            var age = now - since;
+            if (finding.Cause is not { } cause)
+            {
+                aged.Add(finding);
+                continue;
+            }
 
-            // A cause that takes over within a state is as serious as that state was when it did. A one-off check cannot wait.
-            var duration = cause.State is null ? age : (state.FindEndpoint(finding.Endpoint)?.StateDuration - age)?.AtLeast(TimeSpan.Zero);
-            return duration < cause.NoticePeriod && !state.IsSingleCheck
+            var key = (cause.Name, finding.Endpoint);
+            var since = Instant.Min(foundSince.GetValueOrDefault(key, now), now);
+            nextFoundSince[key] = since;
+            var age = now - since;
+            aged.Add(IsWithinNoticePeriod(cause, finding.Endpoint, age, state)
                 ? finding with { Age = age, Level = Severity.Info, IsFault = false, AlertsIfLasting = true }
-                : finding with { Age = age };
+                : finding with { Age = age });
         }
+
+        return (new FindingAges(nextFoundSince), aged);
+    }
+
+    private static bool IsWithinNoticePeriod(Cause cause, string? label, TimeSpan age, ClusterState state)
+    {
+        if (state.IsSingleCheck)
+        {
+            return false; // A one-off check cannot wait.
+        }
+
+        if (cause.State is null)
+        {
+            return age < cause.NoticePeriod;
+        }
+
+        // A cause that takes over within a state is as serious as that state was when it did.
+        return state.FindEndpoint(label) is { } endpoint && (endpoint.StateDuration - age).AtLeast(TimeSpan.Zero) < cause.NoticePeriod;
     }
 }

@@ -54,7 +54,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             finding = finding with { StepTemplate = RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["discovered"]) };
         }
 
-        var step = new FirstStep(cause, "")
+        var step = new FirstStep(cause, Text: "")
         {
             Endpoint = endpoint?.Label,
             Member = endpoint is null ? "" : DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View),

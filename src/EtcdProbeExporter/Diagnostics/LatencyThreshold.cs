@@ -13,13 +13,21 @@ internal sealed record LatencyThreshold(TimeSpan Warning, TimeSpan Critical)
     public Severity? Evaluate(LatencyHistogram? latency) =>
         latency?.P99 is { } p99 && (latency.Mean >= Warning || IsRepeatedlyAbove(latency, Warning)) ? Evaluate(p99) : null;
 
-    public Severity? Evaluate(TimeSpan p99) => p99 >= Critical ? Severity.Critical : p99 >= Warning ? Severity.Warning : null;
+    public Severity? Evaluate(TimeSpan p99) => p99 switch
+    {
+        _ when p99 >= Critical => Severity.Critical,
+        _ when p99 >= Warning => Severity.Warning,
+        _ => null,
+    };
 
     /// <summary>Returns the severity that does not rest on a single outlier, or null if there is none.</summary>
-    public Severity? EvaluateSustained(LatencyHistogram? latency) => latency is null ? null
-        : IsRepeatedlyAbove(latency, Critical) ? Severity.Critical
-        : IsRepeatedlyAbove(latency, Warning) ? Severity.Warning
-        : null;
+    public Severity? EvaluateSustained(LatencyHistogram? latency) => latency switch
+    {
+        null => null,
+        _ when IsRepeatedlyAbove(latency, Critical) => Severity.Critical,
+        _ when IsRepeatedlyAbove(latency, Warning) => Severity.Warning,
+        _ => null,
+    };
 
     // A very slow disk may complete only one operation. The mean without the slowest covers the bucket that contains the threshold.
     private static bool IsRepeatedlyAbove(LatencyHistogram latency, TimeSpan threshold) => latency.P99 >= threshold

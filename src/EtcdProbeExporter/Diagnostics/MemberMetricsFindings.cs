@@ -50,7 +50,8 @@ internal static class MemberMetricsFindings
 
     private static IEnumerable<Finding> CheckMember(EndpointHealth member, ClusterState state, Thresholds thresholds)
     {
-        var (metrics, label) = (member.Probes.Metrics!, member.Label);
+        var metrics = member.Probes.Metrics!;
+        var label = member.Label;
         if (thresholds.EvaluateOpenFiles(metrics) is not null)
         {
             yield return Finding.Create(

@@ -38,8 +38,13 @@ internal static class PermissionGrant
     private static string GetPermission(ProbeAccess access) => access.NeedsWrite ? "readwrite" : "read";
 
     // A value that is unknown or unprintable becomes a variable, so that the command fails until the operator sets it.
-    private static string FormatArgument(string? value, string variable) =>
-        value is null || RunbookSubstitutions.ShellQuote(value) is not { } quoted ? $"-- \"${{{variable}:?}}\""
-        : value.StartsWith('-') ? $"-- {quoted}"
-        : quoted;
+    private static string FormatArgument(string? value, string variable)
+    {
+        if (value is null || RunbookSubstitutions.ShellQuote(value) is not { } quoted)
+        {
+            return $"-- \"${{{variable}:?}}\"";
+        }
+
+        return value.StartsWith('-') ? $"-- {quoted}" : quoted;
+    }
 }

@@ -14,15 +14,19 @@ internal static class QuorumMessages
     {
         var view = state.View;
         var voters = view.Voters!;
-        var (responding, quorum) = (view.RespondingVoterCount, view.QuorumSize);
+        var responding = view.RespondingVoterCount;
+        var quorum = view.QuorumSize;
         var missing = DescribeMissingVoters(state).ToList();
-        return responding < quorum
-            ? $"{responding} of {voters.Count} voting members {(responding == 1 ? "responds" : "respond")}, and quorum requires {quorum}. "
-                + "Bring back "
-                + (quorum - responding == 1 ? string.Join(" or ", missing)
-                    : $"{quorum - responding} of {string.Join(", ", missing)}")
-            : $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. Check "
-                + string.Join(" or ", missing);
+        var anyMissing = string.Join(" or ", missing);
+        if (responding < quorum)
+        {
+            var verb = responding == 1 ? "responds" : "respond";
+            var needed = quorum - responding == 1 ? anyMissing : $"{quorum - responding} of {string.Join(", ", missing)}";
+            return $"{responding} of {voters.Count} voting members {verb}, and quorum requires {quorum}. Bring back {needed}";
+        }
+
+        return $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. "
+            + $"Check {anyMissing}";
     }
 
     /// <summary>
@@ -37,20 +41,26 @@ internal static class QuorumMessages
             yield break;
         }
 
-        if (state.View is { FailureTolerance: 0, Voters: { Count: > 2 and var count } voters, QuorumSize: { } quorum } view)
+        if (state.View is { FailureTolerance: 0, Voters: { Count: > 2 } voters, QuorumSize: { } quorum } view)
         {
             var participants = voters.Count(v => v.ParticipatesInQuorum(view.HasEffectiveLeader));
             var missing = DescribeMissingVoters(state).ToList();
+            if (participants < quorum)
+            {
+                yield return Finding.CreateFault(
+                    ClusterCauses.FailureToleranceExhausted,
+                    null,
+                    "one more member failure may stop all writes",
+                    $"requests still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable");
+                yield break;
+            }
+
             var names = unavailable.Select(v => v.DisplayName).Order(StringComparer.Ordinal).ToList();
-            yield return Finding.CreateFault(
-                ClusterCauses.FailureToleranceExhausted,
-                null,
-                participants < quorum ? "one more member failure may stop all writes"
-                    : $"{DisplayFormat.JoinNames(names)} {(names.Count == 1 ? "is" : "are")} unavailable, so the failure of another member may stop all writes",
-                participants < quorum
-                    ? $"requests still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable"
-                    : $"{participants} of {count} voting members participate, and quorum requires {quorum}"
-                        + (missing.Count > 0 ? $". Unavailable: {string.Join(", ", missing)}" : ""));
+            var verb = names.Count == 1 ? "is" : "are";
+            var summary = $"{DisplayFormat.JoinNames(names)} {verb} unavailable, so the failure of another member may stop all writes";
+            var evidence = $"{participants} of {voters.Count} voting members participate, and quorum requires {quorum}"
+                + (missing.Count > 0 ? $". Unavailable: {string.Join(", ", missing)}" : "");
+            yield return Finding.CreateFault(ClusterCauses.FailureToleranceExhausted, null, summary, evidence);
         }
     }
 

@@ -15,6 +15,14 @@ internal static class RunbookLink
     public static string GetPath(string alert, string? cluster, string? endpoint) => $"runbooks/{alert}{GetQuery(cluster, endpoint)}";
 
     /// <summary>Returns the query string from which the runbook page determines the addresses to use in its commands.</summary>
-    public static string GetQuery(string? cluster, string? endpoint) => cluster is null ? ""
-        : $"?cluster={Uri.EscapeDataString(cluster)}{(endpoint is null ? "" : $"&endpoint={Uri.EscapeDataString(endpoint)}")}";
+    public static string GetQuery(string? cluster, string? endpoint)
+    {
+        if (cluster is null)
+        {
+            return "";
+        }
+
+        var query = $"?cluster={Uri.EscapeDataString(cluster)}";
+        return endpoint is null ? query : $"{query}&endpoint={Uri.EscapeDataString(endpoint)}";
+    }
 }

@@ -14,7 +14,8 @@ internal static class StallMessages
     /// <summary>Describes a member that does not complete writes.</summary>
     public static (string Summary, string Evidence) DescribeWriteStall(EndpointHealth endpoint, ClusterState state)
     {
-        var (probes, endpointName) = (endpoint.Probes, FormatEndpoint(endpoint.Probes, state.View));
+        var probes = endpoint.Probes;
+        var endpointName = FormatEndpoint(endpoint.Probes, state.View);
         return endpoint.Stall switch
         {
             StallLocation.Apply => (
@@ -50,17 +51,18 @@ internal static class StallMessages
     /// <summary>Describes a slow endpoint by its puts, or by the operation with the most skipped or timed-out probes.</summary>
     public static (string Summary, string Evidence) DescribeSlowEndpoint(EndpointHealth endpoint, ClusterState state)
     {
-        var puts = endpoint.Probes.SlowPuts;
-        var worst = endpoint.HasOnlySlowPuts ? endpoint.Probes.FindOperation(ProbeOperation.Put)!
-            : endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch)
-                .MaxBy(o => o.RecentTicks.Count(s => s.Outcome is TickOutcome.Skipped or TickOutcome.TimedOut))!;
-        var (skipped, timedOut) = (worst.RecentTicks.Count(s => s.Outcome == TickOutcome.Skipped),
-            worst.RecentTicks.Count(s => s.Outcome == TickOutcome.TimedOut));
-        var missed = endpoint.HasOnlySlowPuts ? $"{puts.SlowCount} of the last {puts.Count} puts took a second or more"
-            : skipped == 0 ? $"{timedOut} of the last {worst.RecentTicks.Count} scheduled probes timed out"
-            : $"{skipped} of the last {worst.RecentTicks.Count} scheduled probes {(skipped == 1 ? "was" : "were")} skipped"
-                + (timedOut > 0 ? $" and {timedOut} timed out" : "");
-        return ($"{GetPluralName(worst.Operation)} through {FormatEndpoint(endpoint.Probes, state.View)} are slow", missed);
+        var probes = endpoint.Probes;
+        if (endpoint.HasOnlySlowPuts)
+        {
+            var puts = probes.SlowPuts;
+            return (Summarize(ProbeOperation.Put), $"{puts.SlowCount} of the last {puts.Count} puts took a second or more");
+        }
+
+        var worst = probes.Operations.Where(o => o.Operation != ProbeOperation.Watch)
+            .MaxBy(o => o.RecentTicks.Count(s => s.Outcome is TickOutcome.Skipped or TickOutcome.TimedOut))!;
+        return (Summarize(worst.Operation), DescribeMissedTicks(worst));
+
+        string Summarize(ProbeOperation operation) => $"{GetPluralName(operation)} through {FormatEndpoint(probes, state.View)} are slow";
     }
 
     public static (string Summary, string Evidence) DescribeReadStall(EndpointHealth endpoint, ClusterState state) => (
@@ -101,12 +103,30 @@ internal static class StallMessages
             "; ", groups.Select(g => format([.. g.Select(last => FormatOperation(last.Operation))], g.First())));
     }
 
+    private static string DescribeMissedTicks(OperationSnapshot operation)
+    {
+        var ticks = operation.RecentTicks;
+        var skipped = ticks.Count(tick => tick.Outcome == TickOutcome.Skipped);
+        var timedOut = ticks.Count(tick => tick.Outcome == TickOutcome.TimedOut);
+        if (skipped == 0)
+        {
+            return $"{timedOut} of the last {ticks.Count} scheduled probes timed out";
+        }
+
+        var text = $"{skipped} of the last {ticks.Count} scheduled probes {(skipped == 1 ? "was" : "were")} skipped";
+        return timedOut > 0 ? $"{text} and {timedOut} timed out" : text;
+    }
+
     private static string DescribeSuccesses(EndpointSnapshot probes)
     {
         var succeeded = probes.Operations.Where(o => o.Last is { Succeeded: true } && o.Operation != ProbeOperation.Watch)
             .Select(o => FormatOperation(o.Operation)).ToList();
-        return succeeded.Count == 0 ? "member list requests succeed"
-            : $"{JoinNames(succeeded)} {(succeeded.Count > 1 ? "succeed" : "succeeds")}";
+        return succeeded.Count switch
+        {
+            0 => "member list requests succeed",
+            1 => $"{JoinNames(succeeded)} succeeds",
+            _ => $"{JoinNames(succeeded)} succeed",
+        };
     }
 
     private static string DescribeApplyLag(EndpointSnapshot probes) =>
@@ -115,8 +135,12 @@ internal static class StallMessages
     private static string DescribeRaftIndex(EndpointSnapshot probes, ClusterState state)
     {
         var highest = state.View.Members.Select(member => member.Status.RaftIndex).DefaultIfEmpty().Max();
-        return probes.Status is not { RaftIndex: var index } ? "raft index stopped"
-            : $"raft index stopped at {index}{(highest > index ? $" (cluster at {highest})" : "")}";
+        return probes.Status?.RaftIndex switch
+        {
+            null => "raft index stopped",
+            { } index when highest > index => $"raft index stopped at {index} (cluster at {highest})",
+            { } index => $"raft index stopped at {index}",
+        };
     }
 
     private static string DescribeWal(EndpointSnapshot probes) => probes.Storage switch

@@ -37,14 +37,23 @@ internal sealed class Thresholds(IReadOnlyDictionary<string, double> overrides)
     /// <summary>Returns the severity of the alert whose threshold is exceeded, or null. So do the other methods.</summary>
     public Severity? EvaluatePeerRoundTrip(PeerRoundTrip peer) => peer.IsSinceStart ? null : PeerRoundTrip.Evaluate(peer.Latency);
 
-    public Severity? EvaluateOpenFiles(MemberMetricsSummary metrics) =>
-        metrics is { OpenFiles: { } open, MaxOpenFiles: > ReservedFiles and var max }
-            && open > this["EtcdOpenFilesHigh.ticket"] * (max - ReservedFiles) ? Severity.Warning : null;
+    public Severity? EvaluateOpenFiles(MemberMetricsSummary metrics)
+    {
+        if (metrics is not { OpenFiles: { } open, MaxOpenFiles: { } max } || max <= ReservedFiles)
+        {
+            return null;
+        }
 
-    public Severity? EvaluateQuota(long size, long quota) => quota <= 0 ? null
-        : size > quota * this["EtcdDatabaseFillingUp.page"] ? Severity.Critical
-        : size >= quota * this["EtcdDatabaseQuotaLow.ticket"] ? Severity.Warning
-        : null;
+        return open > this["EtcdOpenFilesHigh.ticket"] * (max - ReservedFiles) ? Severity.Warning : null;
+    }
+
+    public Severity? EvaluateQuota(long size, long quota) => quota switch
+    {
+        <= 0 => null,
+        _ when size > quota * this["EtcdDatabaseFillingUp.page"] => Severity.Critical,
+        _ when size >= quota * this["EtcdDatabaseQuotaLow.ticket"] => Severity.Warning,
+        _ => null,
+    };
 
     public bool IsFragmented(long size, long inUse) =>
         size > this["EtcdDatabaseFragmented.at_least"] && inUse > 0 && inUse < size * this["EtcdDatabaseFragmented.ticket"];

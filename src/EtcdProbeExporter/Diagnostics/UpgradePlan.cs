@@ -20,12 +20,24 @@ internal sealed record UpgradePlan(Version Target, IReadOnlyList<UpgradeAdvice> 
     public bool IsReady => Blockers.Count == 0;
 
     /// <summary>A summary of the result. The exporter cannot see who manages etcd, so it covers both cases.</summary>
-    public string Summary => IsReady
-        ? $"The cluster is ready to upgrade to etcd {ReleaseText}. Save a snapshot first. If an operator or a Kubernetes distribution "
-            + $"manages etcd, upgrade only through it. Otherwise, upgrade {DisplayFormat.JoinNames(MemberOrder)}"
-            + (MemberOrder.Count > 1
-                ? " in that order, with the leader last. Wait for each member to become healthy before you continue." : ".")
-        : $"Do not upgrade to etcd {Target} yet. Resolve {(Blockers.Count == 1 ? "1 blocker" : $"{Blockers.Count} blockers")} first.";
+    public string Summary
+    {
+        get
+        {
+            if (!IsReady)
+            {
+                var blockers = Blockers.Count == 1 ? "1 blocker" : $"{Blockers.Count} blockers";
+                return $"Do not upgrade to etcd {Target} yet. Resolve {blockers} first.";
+            }
+
+            var order = MemberOrder.Count > 1
+                ? " in that order, with the leader last. Wait for each member to become healthy before you continue."
+                : ".";
+            return $"The cluster is ready to upgrade to etcd {ReleaseText}. Save a snapshot first. "
+                + "If an operator or a Kubernetes distribution manages etcd, upgrade only through it. "
+                + $"Otherwise, upgrade {DisplayFormat.JoinNames(MemberOrder)}{order}";
+        }
+    }
 
     private string ReleaseText => Target == ReleaseToInstall ? $"{Target}" : $"{Target} (use {ReleaseToInstall} or later)";
 }

@@ -8,16 +8,23 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>Reports the slow or timed-out puts of an endpoint whose state is still <c>healthy</c>.</summary>
 internal static class WriteLatencyFinding
 {
-    public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state, Thresholds thresholds) =>
-        endpoint.IsHealthy && endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last is { } put
-        && (put.Succeeded ? CheckLatency(endpoint, put, state, thresholds) : CreateFailure(endpoint, put, state)) is { } finding
-            ? [finding]
-            : [];
+    public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state, Thresholds thresholds)
+    {
+        if (!endpoint.IsHealthy || endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last is not { } put)
+        {
+            return [];
+        }
+
+        var finding = put.Succeeded ? CheckLatency(endpoint, put, state, thresholds) : CreateFailure(endpoint, put, state);
+        return finding is null ? [] : [finding];
+    }
 
     /// <summary>Counts the slow ones among the given number of latest puts. It runs in every evaluation, and allocates nothing.</summary>
     public static int CountSlowPuts(EndpointHealth endpoint, int latest, Thresholds thresholds)
     {
-        var (puts, limit, count) = (endpoint.Probes.FindOperation(ProbeOperation.Put)?.RecentResults ?? [], thresholds.SlowRequest, 0);
+        var puts = endpoint.Probes.FindOperation(ProbeOperation.Put)?.RecentResults ?? [];
+        var limit = thresholds.SlowRequest;
+        var count = 0;
         for (var i = Math.Max(0, puts.Count - latest); i < puts.Count; i++)
         {
             count += GetDelay(puts[i]) >= limit ? 1 : 0;
@@ -48,10 +55,12 @@ internal static class WriteLatencyFinding
             return null;
         }
 
-        var (name, latency) = (DisplayFormat.FormatEndpoint(endpoint.Probes, state.View), DisplayFormat.FormatLatency(put.Duration));
-        var text = slowCount < 2 ? $"a put through {name} took {latency}"
-            : $"{slowCount} of the last {endpoint.Probes.SlowPuts.Count} puts through {name} were slow, "
-                + (isLatestSlow ? $"and the latest took {latency}" : $"but the latest took only {latency}");
+        var name = DisplayFormat.FormatEndpoint(endpoint.Probes, state.View);
+        var latency = DisplayFormat.FormatLatency(put.Duration);
+        var latest = isLatestSlow ? $"and the latest took {latency}" : $"but the latest took only {latency}";
+        var text = slowCount < 2
+            ? $"a put through {name} took {latency}"
+            : $"{slowCount} of the last {endpoint.Probes.SlowPuts.Count} puts through {name} were slow, {latest}";
 
         // A check has few puts, so one fails it if it is as slow as a disk that causes elections.
         var isVerySlow = GetDelay(put) >= thresholds.WalFsync.Threshold.Critical;

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 

@@ -40,15 +40,22 @@ internal static partial class DegradationCauses
     /// <summary>Returns the evidence that the member waits for CPU, or null if there is none.</summary>
     private static string? DescribeCpuWait(MemberWindow member, ClusterWindow window)
     {
-        var (metrics, cluster) = (member.Metrics, window.Members.Select(other => other.Metrics));
+        var metrics = member.Metrics;
+        var cluster = window.Members.Select(other => other.Metrics);
         var fastest = $"(fastest member: {Format(cluster.Min(other => other.ResponseTime))})";
+        if (RespondsSlowly(member, metrics.ResponseTime, window))
+        {
+            return $"it takes {Format(metrics.ResponseTime)} to serve its metrics {fastest}";
+        }
+
+        if (CpuEvidence.HasLongGcPauses(metrics))
+        {
+            return $"a GC pause takes {Format(metrics.MeanGcPause)} (normal: about 1 ms)";
+        }
+
         var keepsPausing = CpuEvidence.KeepsPausing(metrics, cluster)
             && metrics.WalFsync?.Mean < window.Thresholds.WalFsync.Threshold.Warning;
-        return RespondsSlowly(member, metrics.ResponseTime, window)
-            ? $"it takes {Format(metrics.ResponseTime)} to serve its metrics {fastest}"
-            : CpuEvidence.HasLongGcPauses(metrics) ? $"a GC pause takes {Format(metrics.MeanGcPause)} (normal: about 1 ms)"
-            : keepsPausing ? $"it often takes {Format(metrics.RecurringResponseTime)} to serve its metrics {fastest}"
-            : null;
+        return keepsPausing ? $"it often takes {Format(metrics.RecurringResponseTime)} to serve its metrics {fastest}" : null;
     }
 
     /// <summary>One slow response is enough not to blame the disk or the network.</summary>

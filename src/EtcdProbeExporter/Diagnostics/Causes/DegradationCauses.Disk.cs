@@ -77,22 +77,25 @@ internal static partial class DegradationCauses
             .Where(member => IsSlow(member, operation) && !MayBeCpuDelay(operation.GetP99(member.Metrics), member, window)).ToList();
 
         // A process that pauses also reports some slow operations. It is not grouped with a member whose disk is slow throughout.
-        slow = slow.FindAll(member => operation.IsSlowOnAverage(member.Metrics)) is { Count: > 0 } throughout ? throughout : slow;
+        var slowThroughout = slow.FindAll(member => operation.IsSlowOnAverage(member.Metrics));
+        if (slowThroughout.Count > 0)
+        {
+            slow = slowThroughout;
+        }
+
         var ongoing = slow.FindAll(member => operation.EvaluateRecent(member.Metrics) is not null && pointsToDisk(member.Metrics));
         var isEverywhere = IsEverywhere(slow, window);
-        var (fsync, commit) = (window.Thresholds.WalFsync, window.Thresholds.BackendCommit);
+        var fsync = window.Thresholds.WalFsync;
+        var commit = window.Thresholds.BackendCommit;
         foreach (var suspect in window.SelectSuspects(ongoing, member => operation.GetP99(member.Metrics).TotalSeconds))
         {
             var latencies = slow.OrderBy(member => member != suspect).Select(m => $"{m.Name} {Format(operation.GetP99(m.Metrics))}");
-            var finding = CreateFinding(
-                cause,
-                suspect,
-                slow,
-                $"{operation.Name} is slow{(isEverywhere ? " on all members" : "")}: {JoinFirst([.. latencies])} "
-                    + $"(warning from {Format(operation.Threshold.Warning)})",
-                JoinEvidence(
-                    $"p99 over up to {FormatDuration(suspect.Metrics.Window)}",
-                    suspect.Metrics.HasSentSnapshot ? $"{suspect.Name} sent a snapshot in that time" : "")) with
+            var summary = $"{operation.Name} is slow{(isEverywhere ? " on all members" : "")}: {JoinFirst([.. latencies])} "
+                + $"(warning from {Format(operation.Threshold.Warning)})";
+            var evidence = JoinEvidence(
+                $"p99 over up to {FormatDuration(suspect.Metrics.Window)}",
+                suspect.Metrics.HasSentSnapshot ? $"{suspect.Name} sent a snapshot in that time" : "");
+            var finding = CreateFinding(cause, suspect, slow, summary, evidence) with
             {
                 Headline = DescribeSlowDisks(operation, slow, isEverywhere),
 
@@ -129,7 +132,8 @@ internal static partial class DegradationCauses
     private static string? GetSlowDiskStep(MemberWindow suspect, ClusterWindow window)
     {
         const string ReduceLoad = "Reduce other I/O on the disk of node {node}.";
-        var (fsync, commit) = (window.Thresholds.WalFsync, window.Thresholds.BackendCommit);
+        var fsync = window.Thresholds.WalFsync;
+        var commit = window.Thresholds.BackendCommit;
         if (!fsync.IsSlowOnAverage(suspect.Metrics) && !suspect.Metrics.HasLongFsync && GetLevel(suspect, fsync) == Severity.Warning)
         {
             return "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
@@ -152,9 +156,13 @@ internal static partial class DegradationCauses
         return slow.Count == window.State.View.Voters?.Count ? ReduceLoad : null;
     }
 
-    private static bool HasCriticalFsyncs(ClusterWindow window) => window.Members.Any(member =>
-        window.Thresholds.WalFsync is var fsync && fsync.EvaluateRecent(member.Metrics) is not null
-        && GetLevel(member, fsync) == Severity.Critical && !MayBeCpuDelay(fsync.GetP99(member.Metrics), member, window));
+    private static bool HasCriticalFsyncs(ClusterWindow window)
+    {
+        var fsync = window.Thresholds.WalFsync;
+        return window.Members.Any(member => fsync.EvaluateRecent(member.Metrics) is not null
+            && GetLevel(member, fsync) == Severity.Critical
+            && !MayBeCpuDelay(fsync.GetP99(member.Metrics), member, window));
+    }
 
     private static bool IsSlow(MemberWindow member, DiskOperation operation) =>
         operation.Threshold.Evaluate(operation.GetSlower(member.Metrics)) is not null;

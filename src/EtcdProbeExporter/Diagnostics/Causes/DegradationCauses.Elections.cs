@@ -23,7 +23,8 @@ internal static partial class DegradationCauses
     /// </summary>
     private static IEnumerable<DegradationEvidence> FindRepeatedElections(ClusterWindow window)
     {
-        var (state, members) = (window.State, window.Members);
+        var state = window.State;
+        var members = window.Members;
         var seen = state.RecentElections.Where(at => at > window.OutageChangedAt).ToList();
         var counted = members.Select(member => member.Metrics.LeaderChanges ?? 0).Order().ElementAtOrDefault((members.Count - 1) / 2);
 

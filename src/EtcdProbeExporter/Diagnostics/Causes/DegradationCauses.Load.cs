@@ -83,14 +83,30 @@ internal static partial class DegradationCauses
             where usesResource(change)
             orderby change.Factor descending
             select (Text: $"{DisplayFormat.FormatChange(change)} on {member.Name}", change.Check, change.Signal);
-        var step = finding.StepTemplate ?? finding.Cause!.StepTemplate;
-        return changes.ToList() is not [var work, ..] ? finding : finding with
+        if (changes.ToList() is not [var work, ..])
+        {
+            return finding;
+        }
+
+        return finding with
         {
             Evidence = DisplayFormat.JoinEvidence(work.Text, finding.Evidence),
             GrownWork = work.Signal,
-            StepTemplate = EndpointCauses.IsUndeterminedSlowness(finding.Cause!) ? null // UndeterminedStep can start from the work.
-                : finding.Cause!.Target == RemediationTarget.Disk ? $"{work.Check} The disk may be at its throughput limit. {step}"
-                : $"{step} Client traffic has also grown. {work.Check}",
+            StepTemplate = AddCheckToStep(finding, work.Check),
         };
+    }
+
+    private static string? AddCheckToStep(Finding finding, string check)
+    {
+        var cause = finding.Cause!;
+        if (EndpointCauses.IsUndeterminedSlowness(cause))
+        {
+            return null; // UndeterminedStep can start from the work.
+        }
+
+        var step = finding.StepTemplate ?? cause.StepTemplate;
+        return cause.Target == RemediationTarget.Disk
+            ? $"{check} The disk may be at its throughput limit. {step}"
+            : $"{step} Client traffic has also grown. {check}";
     }
 }

@@ -40,7 +40,8 @@ internal static partial class DegradationCauses
         }
 
         // An fsync or commit that is still running appears in no metric, so a slow request must have completed before the sample.
-        var (fsync, response) = (members.Max(m => m.Metrics.WalFsync?.P99), members.Max(m => m.Metrics.ResponseTime));
+        var fsync = members.Max(m => m.Metrics.WalFsync?.P99);
+        var response = members.Max(m => m.Metrics.ResponseTime);
         var completedAt = suspect.SlowRequests.Where(request => request.Succeeded).Min(request => (Instant?)request.EndedAt);
         var areDisksFast = members.All(member => member.Metrics.SampledAt >= completedAt
             && HasFastDisk(member, delay) && member.Metrics.TimeSinceFsync == TimeSpan.Zero && !member.HasSlowLocalRequests);

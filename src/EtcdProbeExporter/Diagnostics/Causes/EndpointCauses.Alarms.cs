@@ -169,11 +169,22 @@ internal static partial class EndpointCauses
     /// Whether a status without an alarm is newer than this endpoint's evidence of one. A rejected write still counts as current while the
     /// database is close to its quota, because the next write would raise the alarm again.
     /// </summary>
-    private static bool WasAlarmDisarmed(EndpointHealth endpoint, ClusterState cluster) => endpoint.Probes.Sample is { } sample
-        && (sample.Status.Alarms.Count > 0
-            ? GetMembersPastAlarm(endpoint, cluster).Any()
-            : sample.SentAt > endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last?.EndedAt
-                && !(sample.Status.DbSize >= DatabaseQuota.Find(endpoint.Probes) * MaxQuotaRatioToDisarm));
+    private static bool WasAlarmDisarmed(EndpointHealth endpoint, ClusterState cluster)
+    {
+        if (endpoint.Probes.Sample is not { } sample)
+        {
+            return false;
+        }
+
+        if (sample.Status.Alarms.Count > 0)
+        {
+            return GetMembersPastAlarm(endpoint, cluster).Any();
+        }
+
+        var isNewerThanPut = endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last is { } put && sample.SentAt > put.EndedAt;
+        var isCloseToQuota = DatabaseQuota.Find(endpoint.Probes) is { } quota && sample.Status.DbSize >= quota * MaxQuotaRatioToDisarm;
+        return isNewerThanPut && !isCloseToQuota;
+    }
 
     /// <summary>Returns the members that have applied more entries than this one and report no alarm.</summary>
     private static IEnumerable<EndpointHealth> GetMembersPastAlarm(EndpointHealth endpoint, ClusterState cluster) =>

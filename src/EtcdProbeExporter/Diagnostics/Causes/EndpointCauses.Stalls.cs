@@ -100,7 +100,8 @@ internal static partial class EndpointCauses
     /// </summary>
     public static DiagnosisMemory RecordDiskStalls(DiagnosisMemory memory, IEnumerable<Finding> findings, ClusterState state)
     {
-        var (known, now) = (memory.StalledDisks, state.Probes.TakenAt);
+        var known = memory.StalledDisks;
+        var now = state.Probes.TakenAt;
         var recovered = known.Keys.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true });
         var stalled = findings.Where(f => f.Cause?.Name == DiskStalled.Name).Select(f => state.FindEndpoint(f.Endpoint)!)
             .Where(e => e.StateDuration >= MinRememberedStall || known.ContainsKey(e.Label)
@@ -122,8 +123,13 @@ internal static partial class EndpointCauses
     /// Whether a member whose raft index has stopped is blocked in a WAL write. One loop writes the WAL, responds to heartbeats and records
     /// a change of leader (etcd server/etcdserver/raft.go). A member that only lacks entries still does the last two.
     /// </summary>
-    private static bool IsWalWriteBlocked(EndpointSnapshot probes) =>
-        probes.Storage is { Error: null, Samples: [var previous, var current] } storage
-            ? !current.HasWalAdvancedSince(previous) && !current.HasRespondedToLeaderSince(previous) && !storage.IsDroppingMessages
-            : probes.Status is { } status && status.Leader == status.MemberId;
+    private static bool IsWalWriteBlocked(EndpointSnapshot probes)
+    {
+        if (probes.Storage is { Error: null, Samples: [var previous, var current] } storage)
+        {
+            return !current.HasWalAdvancedSince(previous) && !current.HasRespondedToLeaderSince(previous) && !storage.IsDroppingMessages;
+        }
+
+        return probes.Status is { } status && status.Leader == status.MemberId;
+    }
 }

@@ -108,7 +108,7 @@ internal static partial class EndpointCauses
 
     /// <summary>The leader's transfer does not end when the receiver hangs.</summary>
     private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster) =>
-        cluster.View.FindMember(endpoint.Probes) is var (id, _)
+        cluster.View.FindMember(endpoint.Probes) is { Id: var id }
         && cluster.FindEndpoint(cluster.View.Leader?.Endpoint)?.Probes.Metrics?.SnapshotReceivers.Contains(id) == true
         && !(endpoint.State == EndpointState.Unresponsive && IsProcessHung(endpoint, cluster));
 

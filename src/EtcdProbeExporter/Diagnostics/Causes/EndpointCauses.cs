@@ -162,7 +162,14 @@ internal static partial class EndpointCauses
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>
     /// <param name="hasLeader">Whether a quorum of the cluster agrees on a leader.</param>
-    public static Severity GetSeverity(EndpointState state, bool hasLeader) =>
-        state == EndpointState.NoLeader && hasLeader ? PartitionedFromPeers.Level
-            : Array.FindLast(ByPriority, cause => cause.State == state)?.Level ?? Severity.Info;
+    public static Severity GetSeverity(EndpointState state, bool hasLeader)
+    {
+        if (state == EndpointState.NoLeader && hasLeader)
+        {
+            return PartitionedFromPeers.Level;
+        }
+
+        var fallback = Array.FindLast(ByPriority, cause => cause.State == state);
+        return fallback?.Level ?? Severity.Info;
+    }
 }

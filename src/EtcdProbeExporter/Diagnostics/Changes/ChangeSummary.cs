@@ -28,8 +28,8 @@ internal sealed record Change(
 {
     public static Change Create(SignalChange change, IReadOnlyList<string> members, ClusterView view)
     {
-        var scope = members.Count == 1 ? members[0]
-            : $"{(members.Count == view.MemberList?.Count ? "all members" : DisplayFormat.JoinFirst(members))}; values of {members[0]}";
+        var names = members.Count == view.MemberList?.Count ? "all members" : DisplayFormat.JoinFirst(members);
+        var scope = members.Count == 1 ? members[0] : $"{names}; values of {members[0]}";
         var text = $"{DisplayFormat.FormatChange(change)} ({scope})";
         return new(change.Signal.Name, Math.Round(change.Before, 6), Math.Round(change.After, 6), members, text, change.Check);
     }

@@ -62,11 +62,12 @@ internal sealed record ChangeTracker(Baseline Baseline)
         var now = state.Probes.TakenAt;
         if (problem is null or { Cause: { IsExporterSide: true, Symptom: SymptomKind.None } })
         {
-            return now - tracker?.LastSeen.Values.Max() <= Retention ? tracker! with { IsPaused = true } : null;
+            return tracker?.Pause(now);
         }
 
         // A degradation that has long been harmless has a new onset when it begins to affect clients.
-        var onset = problem.IsFault && tracker is { AffectsClients: false } && problem.Age > OnsetLength ? now : now - problem.Age;
+        var beginsToAffectClients = problem.IsFault && tracker is { AffectsClients: false } && problem.Age > OnsetLength;
+        var onset = beginsToAffectClients ? now : now - problem.Age;
         var key = ProblemKey.Create(problem);
         var next = tracker is not null && tracker.Covers(key, onset, now)
             ? tracker.Continue(problem, state)
@@ -79,6 +80,18 @@ internal sealed record ChangeTracker(Baseline Baseline)
         && (change.Signal.Kind != SignalKind.Mean || change.After >= MinAbnormalSeconds);
 
     private static Instant? GetSampledAt(ClusterState state) => state.Endpoints.Max(endpoint => endpoint.Probes.Metrics?.SampledAt);
+
+    /// <summary>Selects the signals to show. Every group gets its largest change before any gets its second.</summary>
+    /// <param name="moved">The signals that moved, largest change first.</param>
+    private static List<MovedSignal> SelectShown(IEnumerable<MovedSignal> moved)
+    {
+        var rankedWithinGroup = moved.GroupBy(signal => signal.Group).SelectMany(group => group.Take(MaxChangesPerGroup).Index());
+        var selected = rankedWithinGroup.OrderBy(entry => entry.Index).Take(MaxChanges).Select(entry => entry.Item);
+        return [.. selected.OrderBy(signal => signal.Group)];
+    }
+
+    /// <summary>Returns the tracker to keep while there is no problem, or null once its baseline is too old.</summary>
+    private ChangeTracker? Pause(Instant now) => now - LastSeen.Values.Max() <= Retention ? this with { IsPaused = true } : null;
 
     /// <summary>Returns whether a counted event last occurred before this problem, such as messages dropped during a restart.</summary>
     private bool EndedEarlier(Signal signal, SignalHistory history) =>
@@ -107,37 +120,63 @@ internal sealed record ChangeTracker(Baseline Baseline)
         return now - StartedAt <= OnsetLength && GetSampledAt(state) != SampledAt ? Compare(state) : this;
     }
 
-    /// <summary>
-    /// The whole time since the baseline includes a single event, and the last few seconds show the full size of a change.
-    /// </summary>
+    /// <summary>Compares each member's signals with the baseline, and returns the tracker with the result.</summary>
     private ChangeTracker Compare(ClusterState state)
     {
-        var members = (
-            from endpoint in state.Members
-            let before = Baseline.FindPeriod(endpoint.Label)
-            let signals = endpoint.Probes.Metrics?.Signals ?? SignalHistory.Empty
-            where before is not null && signals.Readings is [.., var latest] && latest.At > Baseline.Onset
-            let changes = Baseline.Compare(before, new(before.End, signals.Readings[^1]), signals.Recent)
-            select (Name: DisplayFormat.GetShortName(endpoint.Probes, state.View), Changes: changes, Signals: signals)).ToList();
-        var moved = members.SelectMany(member => member.Changes.Select(change => (member.Name, Change: change, member.Signals)))
-            .OrderByDescending(entry => entry.Change.Factor).GroupBy(entry => (entry.Change.Signal, entry.Change.IsRise));
+        var comparedMembers = new List<string>();
+        var changes = new List<MemberChange>();
+        foreach (var endpoint in state.Members)
+        {
+            var history = endpoint.Probes.Metrics?.Signals ?? SignalHistory.Empty;
+            if (Baseline.FindPeriod(endpoint.Label) is { } before && history.Readings is [.., var latest] && latest.At > Baseline.Onset)
+            {
+                var name = DisplayFormat.GetShortName(endpoint.Probes, state.View);
+                comparedMembers.Add(name);
 
-        // Every group gets its largest change before any gets its second.
-        var shown = moved.GroupBy(signal => signal.Key.Signal.Group).SelectMany(group => group.Take(MaxChangesPerGroup).Index())
-            .OrderBy(entry => entry.Index).Take(MaxChanges).Select(entry => entry.Item).OrderBy(signal => signal.Key.Signal.Group).ToList();
+                // The whole time since the baseline includes a single event, and the last few seconds show the full size of a change.
+                var sinceBaseline = new SignalPeriod(before.End, latest);
+                var moved = Baseline.Compare(before, sinceBaseline, history.Recent);
+                changes.AddRange(moved.Select(change => new MemberChange(name, change, history)));
+            }
+        }
+
+        var signals = changes.OrderByDescending(entry => entry.Change.Factor)
+            .GroupBy(entry => (entry.Change.Signal, entry.Change.IsRise))
+            .Select(members => new MovedSignal([.. members]));
+        var shown = SelectShown(signals);
         return this with
         {
             Changes = new ChangeSummary
             {
                 Since = Baseline.EndedAt,
-                Members = [.. members.Select(member => member.Name)],
-                Changes = [.. shown.Select(signal => Change.Create(signal.First().Change, [.. signal.Select(on => on.Name)], state.View))],
+                Members = comparedMembers,
+                Changes = [.. shown.Select(signal => Change.Create(signal.LargestChange, signal.MemberNames, state.View))],
             },
-            Largest = shown.SelectMany(signal => signal.Where(on => !EndedEarlier(on.Change.Signal, on.Signals)).Take(1))
-                .Select(on => on.Change).Where(MayPointToCause)
-                .MaxBy(change => change.Factor * (change.Signal == Largest ? OvertakeFactor : 1))?.Signal,
+            Largest = FindLargest(shown),
             SampledAt = GetSampledAt(state),
         };
+    }
+
+    private Signal? FindLargest(List<MovedSignal> shown)
+    {
+        var candidates = shown
+            .Select(signal => signal.Members.Find(member => !EndedEarlier(member.Change.Signal, member.History)))
+            .OfType<MemberChange>()
+            .Select(member => member.Change)
+            .Where(MayPointToCause);
+        return candidates.MaxBy(change => change.Factor * (change.Signal == Largest ? OvertakeFactor : 1))?.Signal;
+    }
+
+    private sealed record MemberChange(string Name, SignalChange Change, SignalHistory History);
+
+    /// <summary>A signal that moved in the same direction on these members, largest change first.</summary>
+    private sealed record MovedSignal(List<MemberChange> Members)
+    {
+        public SignalChange LargestChange => Members[0].Change;
+
+        public SignalGroup Group => LargestChange.Signal.Group;
+
+        public List<string> MemberNames => Members.ConvertAll(member => member.Name);
     }
 
     /// <summary>

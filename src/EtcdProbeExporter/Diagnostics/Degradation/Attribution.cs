@@ -34,9 +34,12 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
             var affectsClients = Evidence.ShowsImpact
                 || Window.Members.Any(member => member.IsSlow && ExplainsSlowness(member))
                 || Window.Findings.Any(finding => finding.IsFault && Explains(finding, Window.State));
-            return !affectsClients ? Impact.None
-                : Window.IncludesLeaderOrQuorum(Evidence.Finding.DegradedEndpoints) ? Impact.AllWrites
-                : Impact.SomeRequests;
+            if (!affectsClients)
+            {
+                return Impact.None;
+            }
+
+            return Window.IncludesLeaderOrQuorum(Evidence.Finding.DegradedEndpoints) ? Impact.AllWrites : Impact.SomeRequests;
         }
     }
 

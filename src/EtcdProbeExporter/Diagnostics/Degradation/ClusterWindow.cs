@@ -13,10 +13,16 @@ internal sealed class ClusterWindow
     /// <param name="outages">The endpoints that are out of service for a reason of their own.</param>
     public ClusterWindow(ClusterState state, List<Finding> findings, DiagnosisMemory memory, List<string?> outages, Instant outageChangedAt)
     {
-        var (now, timing) = (state.Probes.TakenAt, new DegradationTiming(memory.Interval));
-        (State, Findings, Thresholds, Timeout) = (state, findings, memory.Thresholds, memory.Timeout);
-        (HasOutage, OutageChangedAt) = (outages.Count > 0, outageChangedAt);
-        (Start, OngoingAfter) = (Instant.Max(outageChangedAt, now - timing.Window), now - timing.Confirmation);
+        var now = state.Probes.TakenAt;
+        var timing = new DegradationTiming(memory.Interval);
+        State = state;
+        Findings = findings;
+        Thresholds = memory.Thresholds;
+        Timeout = memory.Timeout;
+        HasOutage = outages.Count > 0;
+        OutageChangedAt = outageChangedAt;
+        Start = Instant.Max(outageChangedAt, now - timing.Window);
+        OngoingAfter = now - timing.Confirmation;
         Members = [.. state.Members.Select(e => MemberWindow.Create(e, this, start: outages.Contains(e.Label) ? now : Start))];
         Baseline = memory.Changes?.BaselineOfFault ?? Baseline.Capture(state, GetFirstSlowRequest(_ => true));
     }

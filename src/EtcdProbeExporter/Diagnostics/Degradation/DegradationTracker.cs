@@ -27,18 +27,24 @@ internal sealed record DegradationTracker
     /// <summary>Returns the next tracker, and the findings with the degradations and their consequences.</summary>
     public (DegradationTracker Next, List<Finding> Findings) Update(ClusterState state, List<Finding> findings, DiagnosisMemory memory)
     {
-        var (now, timing) = (state.Probes.TakenAt, new DegradationTiming(memory.Interval));
+        var now = state.Probes.TakenAt;
+        var timing = new DegradationTiming(memory.Interval);
         var outages = findings.Where(finding => IsOutage(finding, state)).Select(finding => finding.Endpoint).Distinct().ToList();
         var next = this with { OutageCount = outages.Count, OutageChangedAt = outages.Count != OutageCount ? now : OutageChangedAt };
-        if (Current.Count == 0 && !findings.Exists(finding => MayShowDegradation(finding, outages)) && !HasRecentElection(state, timing)
-            && !state.Members.Any(static member => member.Probes.Metrics?.HasRecurringLongFsyncs == true))
+        var mayBeDegraded = Current.Count > 0
+            || findings.Exists(finding => MayShowDegradation(finding, outages))
+            || HasRecentElection(state, timing)
+            || state.Members.Any(static member => member.Probes.Metrics?.HasRecurringLongFsyncs == true);
+        if (!mayBeDegraded)
         {
             return (next, findings);
         }
 
         var window = new ClusterWindow(state, findings, memory, outages, next.OutageChangedAt);
         var (filter, found) = Filter.Apply(DegradationCauses.FindEvidence(window), window, timing);
-        var (tracked, current, roots) = (new List<TrackedDegradation>(), new List<Attribution>(), new List<Finding>());
+        var tracked = new List<TrackedDegradation>();
+        var current = new List<Attribution>();
+        var roots = new List<Finding>();
         foreach (var degradation in Track(found, window, timing))
         {
             var attribution = new Attribution(degradation.Evidence, window)
@@ -99,7 +105,8 @@ internal sealed record DegradationTracker
         var others = findings.FindAll(finding => !degradation.Evidence.Repeats(finding));
         var consequences = attribution.FindConsequences(others.FindAll(finding => finding.CausedBy is null));
         var hasFault = consequences.Concat(findings.Except(others)).Any(finding => finding.IsFault);
-        if ((hasFault || degradation.IsCertain) && attribution.Impact is not Impact.None and var impact)
+        var impact = hasFault || degradation.IsCertain ? attribution.Impact : Impact.None;
+        if (impact != Impact.None)
         {
             degradation = degradation with { LastImpact = (impact, state.Probes.TakenAt) };
         }

@@ -51,19 +51,23 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
     /// <param name="start">The time from which slow requests count.</param>
     public static MemberWindow Create(EndpointHealth endpoint, ClusterWindow window, Instant start)
     {
-        var (state, limit) = (window.State, window.Thresholds.SlowRequest);
-        var (gets, localGets) = (GetResults(ProbeOperation.Get), GetResults(ProbeOperation.GetLocal));
-        var (usualGet, usualLocalGet) = (GetFastest(gets) ?? TimeSpan.Zero, GetFastest(localGets) ?? TimeSpan.Zero);
+        var state = window.State;
+        var limit = window.Thresholds.SlowRequest;
+        var gets = GetResults(ProbeOperation.Get);
+        var localGets = GetResults(ProbeOperation.GetLocal);
+        var usualGet = GetFastest(gets) ?? TimeSpan.Zero;
+        var usualLocalGet = GetFastest(localGets) ?? TimeSpan.Zero;
         var networkDelay = endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last?.BaselineLatency ?? TimeSpan.Zero;
         var slow = GetResults(ProbeOperation.Put).Where(put => IsSlowRequest(put, put.BaselineLatency))
             .Concat(gets.Where(get => IsSlowRequest(get, 2 * usualGet.AtLeast(networkDelay)))).ToList();
         var slowLocal = localGets.Concat(GetResults(ProbeOperation.Status)).Count(request => IsSlowRequest(request, 2 * usualLocalGet));
         var isOngoing = slow.Exists(request => request.EndedAt >= window.OngoingAfter);
+        var minSlowRequests = state.IsSingleCheck ? 2 : SlowPutHistory.MinRepeated;
         return new MemberWindow(endpoint, DisplayFormat.GetShortName(endpoint.Probes, state.View))
         {
             SlowRequests = slow,
             Delay = isOngoing ? GetMedian(slow)!.Value : TimeSpan.Zero,
-            IsSlow = isOngoing && slow.Count >= (state.IsSingleCheck ? 2 : SlowPutHistory.MinRepeated),
+            IsSlow = isOngoing && slow.Count >= minSlowRequests,
             LinearizableRead = gets.TakeLast(3).All(get => get.SentAt >= start) ? GetMedian(gets.TakeLast(3)) : null,
             SerializableRead = GetMedian(localGets.TakeLast(3)),
             FastestRead = GetFastest(localGets.TakeLast(2)),

@@ -40,7 +40,7 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Evidence
     public Finding CreateFinding(IEnumerable<Finding> consequences, ClusterState state)
     {
         var finding = Timeline.IsStale ? DescribeStaleEvidence() : Evidence.Finding;
-        var impact = LastImpact is var (last, at) && Timeline.Now - at < Timeline.QuietPeriod ? last : Impact.None;
+        var impact = LastImpact is { } last && Timeline.Now - last.At < Timeline.QuietPeriod ? last.Impact : Impact.None;
 
         // The step for a disk may advise a leadership transfer, which is wrong once another member leads.
         var isStepOutdated = finding.Cause!.Target == RemediationTarget.Disk && state.TakenAt - state.LeaderSince < Timeline.Pause;
