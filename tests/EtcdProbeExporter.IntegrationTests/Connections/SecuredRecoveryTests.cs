@@ -84,7 +84,9 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
     private static Task<Scrape> AllHealthyAsync(EtcdCluster etcd, ExporterProcess exporter) =>
         exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
-    /// <summary>A simple token contains the raft index at which it was issued, which a restored cluster must not reach in the test.</summary>
+    /// <summary>
+    /// A simple token contains the raft index at which it was issued, which a restored cluster must not reach in the test.
+    /// </summary>
     private static async Task AdvanceRaftIndexAsync(EtcdCluster etcd, string[] user)
     {
         await using var writer = await ExporterProcess.StartAsync(

@@ -11,8 +11,8 @@ using EtcdProbeExporter.Tests.Reports;
 namespace EtcdProbeExporter.Tests.Incidents;
 
 /// <summary>
-/// Feeds one cluster state per simulated second to a <see cref="IncidentRecorder"/>. The probe interval is one second, so an incident closes
-/// after ten healthy seconds.
+/// Feeds one cluster state per simulated second to an <see cref="IncidentRecorder"/>. The probe interval is one second, so an incident
+/// closes after ten healthy seconds.
 /// </summary>
 internal sealed class TestIncidentRecorder
 {
