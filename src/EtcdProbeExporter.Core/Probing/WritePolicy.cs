@@ -22,8 +22,15 @@ namespace EtcdProbeExporter.Probing;
 /// </list>
 /// </summary>
 /// <remarks>
+/// <para>
 /// A probe asks twice: when the write is due, to learn whether to skip it, and in <see cref="DecideRequest"/>, once it knows the server.
 /// This class is thread-safe.
+/// </para>
+/// <para>
+/// Reasons that apply to reads as well are not decided here: a tick that is late or finds the previous attempt running
+/// (<see cref="ProbeScheduler"/>), a learner or a server that lacks the operation (<see cref="ScheduledProbe"/>), and a server of another
+/// cluster (<see cref="ClusterIdVerifier"/>).
+/// </para>
 /// </remarks>
 /// <param name="getMembers">Returns the members behind the endpoints that are currently probed.</param>
 internal sealed class WritePolicy(ClusterContext cluster, Func<IEnumerable<MemberTracker>> getMembers)

@@ -54,6 +54,7 @@ internal sealed partial class RunbookSteps
 }
 
 /// <summary>
-/// A first step and the cases that it applies to. A case is a stall location, an endpoint state or a kind that the alert distinguishes.
+/// A first step and the cases that it applies to. A case is the name of a cause, a stall location, an endpoint state or a kind that the
+/// alert distinguishes.
 /// </summary>
 internal sealed record RunbookStep(IReadOnlyList<string> Cases, string Text);

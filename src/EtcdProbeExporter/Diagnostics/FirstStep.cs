@@ -88,8 +88,12 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var member = view.FindMember(endpoint)?.Id;
         var peer =
             view.MemberList?.FirstOrDefault(m => m.Id == member)?.PeerUrls.FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url));
-        return Uri.TryCreate(peer, UriKind.Absolute, out var url) ? url.Host.Trim('[', ']')
-            : endpoint.Address.Name ?? endpoint.Address.Host;
+        if (Uri.TryCreate(peer, UriKind.Absolute, out var url))
+        {
+            return url.Host.Trim('[', ']');
+        }
+
+        return endpoint.Address.Name ?? endpoint.Address.Host;
     }
 
     /// <summary>Returns this step with the template as its text, and the placeholders filled in.</summary>

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Hosting;
 /// and history. The properties can be read from any thread, but calls to the methods must not overlap.
 /// </summary>
 internal sealed partial class ClusterRegistry(
-    ClusterContextFactory contexts, MetricsCollector metrics, IncidentStore history, CliEnvironment environment,
+    ClusterContextFactory contexts, MetricsCollector metrics, IncidentStore incidentStore, CliEnvironment environment,
     ILoggerFactory loggerFactory)
 {
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
@@ -74,7 +74,7 @@ internal sealed partial class ClusterRegistry(
         // A changed cluster is stopped by its successor, once the successor has probe results.
         _clusters = updated;
         await Task.WhenAll(previous.Where(old => !updated.Exists(c => c.Context.Name == old.Context.Name)).Select(old => old.StopAsync()));
-        history.RetainClusters([.. updated.Select(c => c.Context.Name)]);
+        incidentStore.RetainClusters([.. updated.Select(c => c.Context.Name)]);
         metrics.RecordClusterCount(updated.Count);
         metrics.RecordLoadRatio(ProbeLoadEstimator.GetLoadRatio(Configurations, environment.ProcessorCount));
         if (ProbeLoadEstimator.GetOverloadWarning(Configurations, environment.ProcessorCount) is { } warning)
@@ -95,7 +95,7 @@ internal sealed partial class ClusterRegistry(
             {
                 var existing = running.Find(c => c.Context.Name == context.Name);
                 var isUnchanged = ReferenceEquals(existing?.Context, context);
-                clusters.Add(isUnchanged ? existing! : new ClusterReporter(context, metrics, history, existing));
+                clusters.Add(isUnchanged ? existing! : new ClusterReporter(context, metrics, incidentStore, existing));
             }
 
             return clusters;

@@ -35,15 +35,16 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     private bool _isDisposed;
     private ClusterState? _initialState; // The state before the first probe, in which everything is unknown.
     private volatile ClusterReporter? _predecessor; // Null unless this instance is on standby.
-    private volatile IncidentRecorder? _history; // Null while this instance is on standby.
+    private volatile IncidentRecorder? _recorder; // Null while this instance is on standby.
     private volatile ClusterReport? _latest;
 
     /// <param name="predecessor">The instance that monitors this cluster with the previous configuration, if any.</param>
-    public ClusterReporter(ClusterContext context, MetricsCollector metrics, IncidentStore history, ClusterReporter? predecessor = null)
+    public ClusterReporter(
+        ClusterContext context, MetricsCollector metrics, IncidentStore incidentStore, ClusterReporter? predecessor = null)
     {
         Context = context;
         Liveness = new ClusterLiveness(context.Probe);
-        _incidentStore = history;
+        _incidentStore = incidentStore;
         _predecessor = predecessor;
         _standbyStartedAt = predecessor?._predecessor is not null ? predecessor._standbyStartedAt : context.Time.GetTimestamp();
         _wasPredecessorReady = predecessor?.IsReady == true;
@@ -165,7 +166,7 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     void IProbeObserver.OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
         Liveness.OnProbeEvent(endpoint, probeEvent);
-        _history?.OnProbeEvent(endpoint, probeEvent);
+        _recorder?.OnProbeEvent(endpoint, probeEvent);
         _instruments.OnProbeEvent(endpoint, probeEvent);
     }
 
@@ -226,8 +227,8 @@ internal sealed class ClusterReporter : IClusterObserver, IDisposable
     {
         try
         {
-            var history = _history ??= _incidentStore.StartCluster(Context.Configuration);
-            var report = history.Update(state);
+            var recorder = _recorder ??= _incidentStore.StartCluster(Context.Configuration);
+            var report = recorder.Update(state); // This runs the diagnosis, whose memory the recorder keeps.
             FeatureMetrics.Publish(_instruments, report);
             return report;
         }

@@ -23,9 +23,9 @@ internal static class FeatureStartup
 
     public static WebApplication UseIncidents(this WebApplication app)
     {
-        var history = app.Services.GetRequiredService<IncidentStore>();
-        IncidentMetrics.ObserveJournal(app.Services.GetRequiredService<MetricsCollector>(), history);
-        history.AddEvent(EventKind.Exporter, $"the exporter started, version {BuildInformation.Current.Version}");
+        var incidentStore = app.Services.GetRequiredService<IncidentStore>();
+        IncidentMetrics.ObserveJournal(app.Services.GetRequiredService<MetricsCollector>(), incidentStore);
+        incidentStore.AddEvent(EventKind.Exporter, $"the exporter started, version {BuildInformation.Current.Version}");
         return app;
     }
 

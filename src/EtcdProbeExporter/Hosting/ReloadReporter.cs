@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Hosting;
 
 /// <summary>Publishes the result of a configuration reload to the metrics, the findings, the timeline and the log output.</summary>
 internal sealed partial class ReloadReporter(
-    MetricsCollector metrics, ExporterFindings findings, IncidentStore history, ILoggerFactory loggerFactory)
+    MetricsCollector metrics, ExporterFindings findings, IncidentStore incidentStore, ILoggerFactory loggerFactory)
 {
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
 
@@ -19,13 +19,13 @@ internal sealed partial class ReloadReporter(
         foreach (var error in errors)
         {
             Log.ReloadFailed(_logger, error);
-            history.AddEvent(EventKind.Configuration, $"config reload failed; keeping the previous config: {error}");
+            incidentStore.AddEvent(EventKind.Configuration, $"config reload failed; keeping the previous config: {error}");
         }
 
         if (errors.Count == 0)
         {
             Log.Reloaded(_logger, clusterCount);
-            history.AddEvent(EventKind.Configuration, "config reloaded");
+            incidentStore.AddEvent(EventKind.Configuration, "config reloaded");
         }
     }
 

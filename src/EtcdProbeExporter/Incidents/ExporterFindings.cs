@@ -17,7 +17,9 @@ internal sealed class ExporterFindings(Journal? journal = null, DiskProbe? disk 
     public IReadOnlyList<Finding> GetFindings(Thresholds thresholds)
     {
         Finding?[] diskFindings =
-            disk?.Current is { } current ? [DiskSpaceFinding.Evaluate(current, thresholds), DiskFinding.Evaluate(current, thresholds)] : [];
+            disk?.Current is { } current
+                ? [DiskSpaceFinding.Evaluate(current, thresholds), DiskProbeFinding.Evaluate(current, thresholds)]
+                : [];
         Finding?[] findings = [GetReloadFinding(), journal?.Backlog?.ToFinding(), .. diskFindings];
         return [.. findings.OfType<Finding>()];
     }

@@ -26,11 +26,12 @@ internal static class IncidentMetrics
             "etcd_probe_exporter_journal_pending_lines",
             "Number of journal lines buffered in memory and not yet written. "
                 + "The value stays high if the journal's disk is full or hung. Absent if no journal is configured.",
-            history => history.PendingLines);
+            incidentStore => incidentStore.PendingLines);
 
     public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Journal.Definitions];
 
-    public static void ObserveJournal(MetricsCollector metrics, IncidentStore history) => metrics.Observe(Journal, () => history);
+    public static void ObserveJournal(MetricsCollector metrics, IncidentStore incidentStore) =>
+        metrics.Observe(Journal, () => incidentStore);
 
     public static void Update(FeatureSeries series, ClusterReport report) => series.UpdateCluster(Cluster, report.Incident);
 

@@ -43,9 +43,9 @@ internal sealed class IncidentStore(TimeProvider time, Journal? journal = null, 
     /// <summary>Starts or resumes recording the history of a cluster.</summary>
     public IncidentRecorder StartCluster(ClusterConfiguration cluster)
     {
-        var history = _clusters.GetOrAdd(cluster.Name, CreateHistory);
-        history.Start(cluster, Thresholds.From(RuleValuesLoader.Load(cluster)));
-        return history;
+        var recorder = _clusters.GetOrAdd(cluster.Name, CreateRecorder);
+        recorder.Start(cluster, Thresholds.From(RuleValuesLoader.Load(cluster)));
+        return recorder;
     }
 
     /// <summary>
@@ -66,9 +66,9 @@ internal sealed class IncidentStore(TimeProvider time, Journal? journal = null, 
         _restored = null;
         foreach (var removed in _clusters.Keys.Except(clusters))
         {
-            if (_clusters.TryRemove(removed, out var history))
+            if (_clusters.TryRemove(removed, out var recorder))
             {
-                history.Stop(ClusterRemovedReason);
+                recorder.Stop(ClusterRemovedReason);
             }
         }
     }
@@ -100,19 +100,19 @@ internal sealed class IncidentStore(TimeProvider time, Journal? journal = null, 
     private IEnumerable<IncidentRecorder> GetHistories(string? cluster) =>
         _clusters.Values.Where(c => cluster is null || c.Cluster == cluster);
 
-    private IncidentRecorder CreateHistory(string name)
+    private IncidentRecorder CreateRecorder(string name)
     {
-        var history = new IncidentRecorder(name, time, Write, exporterFindings);
+        var recorder = new IncidentRecorder(name, time, Write, exporterFindings);
         if (_restored is { } restored && restored.GetLastSeen(name, journal!.Writer) is { } lastSeen)
         {
-            history.Restore(
+            recorder.Restore(
                 [.. restored.Events.Where(e => e.Cluster == name)],
                 [.. restored.Incidents.Where(i => i.Cluster == name)],
                 lastSeen,
                 firstSeen: restored.Events.Count > 0 ? restored.Events[0].At : null);
         }
 
-        return history;
+        return recorder;
     }
 
     private void Write(JournalLine line) => journal?.Add(line);

@@ -10,18 +10,18 @@ namespace EtcdProbeExporter.Web;
 /// <c>?since=</c>.
 /// </summary>
 /// <param name="exporter">The source of the current cluster states.</param>
-internal sealed class IncidentEndpoints(IncidentStore history, IExporterStatus exporter, RenderGuard guard)
+internal sealed class IncidentEndpoints(IncidentStore incidentStore, IExporterStatus exporter, RenderGuard guard)
 {
     public Task HandleIncidentsAsync(HttpContext context) =>
         SendFilteredAsync(context, (cluster, since) => guard.RenderIncidents(
             "/api/v1/incidents",
-            history.GetIncidents(cluster, since),
+            incidentStore.GetIncidents(cluster, since),
             incidents => JsonSerializer.SerializeToUtf8Bytes(
                 new IncidentsDocument { Incidents = incidents }, IncidentJson.Indented.IncidentsDocument)));
 
     public Task HandleEventsAsync(HttpContext context) =>
         SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
-            new EventsDocument { Events = history.GetEvents(cluster, since) }, IncidentJson.Indented.EventsDocument));
+            new EventsDocument { Events = incidentStore.GetEvents(cluster, since) }, IncidentJson.Indented.EventsDocument));
 
     /// <summary>
     /// Responds with 200 if the cluster or endpoint is usable and within <c>?max_latency=</c>, and 503 otherwise. The body is a one-line
@@ -93,7 +93,7 @@ internal sealed class IncidentEndpoints(IncidentStore history, IExporterStatus e
     {
         if (PrometheusDuration.Parse(text) is (var span, null))
         {
-            return history.Now - span;
+            return incidentStore.Now - span;
         }
 
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at : null;

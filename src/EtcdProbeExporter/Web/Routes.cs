@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Web;
 /// <summary>Maps each HTTP route to its handler, and provides the error handling that all routes share.</summary>
 /// <param name="web">The web settings: the metrics path, the external URL and whether reloading over HTTP is enabled.</param>
 internal sealed class Routes(
-    WebConfiguration web, IExporterStatus exporter, IncidentStore history, MetricsEndpoint metrics, InternalErrorReporter errors)
+    WebConfiguration web, IExporterStatus exporter, IncidentStore incidentStore, MetricsEndpoint metrics, InternalErrorReporter errors)
 {
     private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath) { Shard = exporter.Shard };
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
@@ -24,10 +24,10 @@ internal sealed class Routes(
         metrics.Map(app, web.TelemetryPath);
         MapRead("/", HandleStatusPageAsync);
         MapRead("/api/v1/status", HandleStatusAsync);
-        var historyEndpoints = new IncidentEndpoints(history, exporter, _guard);
-        MapRead("/api/v1/incidents", historyEndpoints.HandleIncidentsAsync);
-        MapRead("/api/v1/events", historyEndpoints.HandleEventsAsync);
-        MapRead("/api/v1/health", historyEndpoints.HandleHealthAsync);
+        var incidentEndpoints = new IncidentEndpoints(incidentStore, exporter, _guard);
+        MapRead("/api/v1/incidents", incidentEndpoints.HandleIncidentsAsync);
+        MapRead("/api/v1/events", incidentEndpoints.HandleEventsAsync);
+        MapRead("/api/v1/health", incidentEndpoints.HandleHealthAsync);
         MapRead("/sd/etcd", HandleTargetsAsync);
         MapRead("/runbooks/{name?}", new RunbookEndpoints(exporter, GetScrapeAddress).HandleAsync);
         MapRead("/-/healthy", context => exporter.LivenessError is { } error

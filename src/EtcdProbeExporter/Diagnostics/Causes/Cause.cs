@@ -63,7 +63,8 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>How long the cause is only a notice, because it also occurs in routine operations and affects no client.</summary>
     public TimeSpan NoticePeriod { get; init; }
 
-    // The step. Its text is in first_steps, in the template of the alert.
+    // The step. Its default text is in first_steps, in the template of the alert. A finding whose step depends on the evidence, such as
+    // that of a slow disk, brings its own text in Finding.StepTemplate.
 
     /// <summary>The runbook to which the first step refers, in addition to that of the alert. Null if it refers to none.</summary>
     public string? StepRunbook { get; init; }

@@ -81,10 +81,10 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     private bool IsSymptom(SymptomKind kind, string? endpoint, ClusterState state, TimeSpan age)
     {
         var affected = state.Endpoints.Where(e => endpoint is null ? e.Traits.FailsWrites : e.Label == endpoint).ToList();
-        return (affected.Count > 0 ? affected : state.Endpoints).All(candidate => IsSymptom(kind, candidate, age));
+        return (affected.Count > 0 ? affected : state.Endpoints).All(candidate => IsSymptomOn(kind, candidate, age));
     }
 
-    private bool IsSymptom(SymptomKind kind, EndpointHealth endpoint, TimeSpan age)
+    private bool IsSymptomOn(SymptomKind kind, EndpointHealth endpoint, TimeSpan age)
     {
         var isBrief = (endpoint.Traits.IsUsable ? age : endpoint.StateDuration) < MaxInterruption;
         var canStall = Evidence.HasKnownCause && Evidence.Affects(endpoint.Label) && CanCauseFailure(endpoint);

@@ -45,6 +45,7 @@ internal sealed record DegradationTracker
         var tracked = new List<TrackedDegradation>();
         var current = new List<Attribution>();
         var roots = new List<Finding>();
+        var otherFindings = findings;
         foreach (var degradation in Track(found, window, timing))
         {
             var attribution = new Attribution(degradation.Evidence, window)
@@ -54,10 +55,11 @@ internal sealed record DegradationTracker
             };
             if (degradation.Timeline.IsActive && !current.Exists(other => other.Explains(degradation.Evidence)))
             {
-                (var reported, var root, findings) = Report(degradation, attribution, findings);
-                tracked.Add(reported);
+                var report = Report(degradation, attribution, otherFindings);
+                tracked.Add(report.Degradation);
                 current.Add(attribution);
-                roots.Add(root);
+                roots.Add(report.Root);
+                otherFindings = report.OtherFindings;
             }
             else if (!degradation.Timeline.IsActive || degradation.Timeline.LastSeenAt == now)
             {
@@ -65,7 +67,7 @@ internal sealed record DegradationTracker
             }
         }
 
-        return (next with { Filter = filter, Tracked = tracked, Current = current }, [.. roots, .. findings]);
+        return (next with { Filter = filter, Tracked = tracked, Current = current }, [.. roots, .. otherFindings]);
     }
 
     /// <summary>Spares a cluster that is healthy, or only lacks a member, the cost of building a window.</summary>
@@ -98,7 +100,7 @@ internal sealed record DegradationTracker
     }
 
     /// <summary>Returns the degradation with its impact, its finding, and the other findings with its consequences marked.</summary>
-    private static (TrackedDegradation, Finding, List<Finding>) Report(
+    private static (TrackedDegradation Degradation, Finding Root, List<Finding> OtherFindings) Report(
         TrackedDegradation degradation, Attribution attribution, List<Finding> findings)
     {
         var state = attribution.Window.State;

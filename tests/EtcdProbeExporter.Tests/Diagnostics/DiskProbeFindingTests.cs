@@ -4,7 +4,7 @@ using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Tests.Diagnostics;
 
-public sealed class DiskFindingTests
+public sealed class DiskProbeFindingTests
 {
     [Theory]
     [InlineData(0)]
@@ -32,10 +32,10 @@ public sealed class DiskFindingTests
 
     [Fact]
     public void Disk_finding_is_only_informational() =>
-        DiskFinding.Evaluate(CreateSnapshot(30, 30), Thresholds.Default)!.Level.Should().Be(Severity.Info);
+        DiskProbeFinding.Evaluate(CreateSnapshot(30, 30), Thresholds.Default)!.Level.Should().Be(Severity.Info);
 
     private static string? FormatFinding(DiskSnapshot disk) =>
-        DiskFinding.Evaluate(disk, Thresholds.Default) is { } finding ? $"{finding.Runbook} {finding.Text}" : null;
+        DiskProbeFinding.Evaluate(disk, Thresholds.Default) is { } finding ? $"{finding.Runbook} {finding.Text}" : null;
 
     private static DiskSnapshot CreateSnapshot(int writes, int slow) => new("/data", TimeSpan.Zero, 0,
         [.. Enumerable.Range(0, writes).Select(i => TimeSpan.FromMilliseconds(i < slow ? 10 * (i + 3) : 24.9))]);

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Diagnostics;
 /// Reports a problem with the disk on the exporter's node. The finding is only a note, because it is evidence for the members' own
 /// findings, which provide the first step.
 /// </summary>
-internal static class DiskFinding
+internal static class DiskProbeFinding
 {
     /// <summary>
     /// The disk is slow if one in this many writes is slow. etcd allows 1 in 100, and 1 in 10 of a few dozen writes is unlikely to be
