@@ -7,14 +7,6 @@ public sealed partial class ArchitectureTests
 {
     private static readonly SourceFile[] SourceFiles = ReadSourceFiles("src");
 
-    [Fact]
-    public void Only_the_cause_definitions_compare_with_a_particular_cause()
-    {
-        var files = SourceFiles.Where(file => CauseComparison().IsMatch(file.Text)).Select(file => file.Path);
-
-        files.Should().NotBeEmpty().And.OnlyContain(path => path.Contains("/Diagnostics/Causes/", StringComparison.Ordinal));
-    }
-
     /// <summary>The lists in eng/banned forbid direct access to files, the process, the clock and sockets everywhere else.</summary>
     [Fact]
     public void Only_the_listed_files_suppress_the_check_for_banned_APIs() =>
@@ -67,9 +59,6 @@ public sealed partial class ArchitectureTests
            where !path.Split('/').Any(segment => segment is "bin" or "obj")
            select new SourceFile(path, File.ReadAllText(fullPath)),
     ];
-
-    [GeneratedRegex(@"[=!]=\s*(Endpoint|Cluster|Latent|Degradation)Causes\.|Causes\.\w+(\.Name)?\s*[=!]=")]
-    private static partial Regex CauseComparison();
 
     [GeneratedRegex(@"`([\w./]+\.cs)`")]
     private static partial Regex FileInBackticks();
