@@ -174,7 +174,8 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         var silent = own.FindAll(address => IsSilent(address, probed));
         var mayBeConfigured = silent.Count <= probed.Count(p => IsUnidentified(p, addresses));
         var members = areSilentMembersDown && !mayBeConfigured ? own : own.Except(silent);
-        var balancers = addresses.Members.Select(addresses.FindLoadBalancer).OfType<EndpointAddress>().Where(a => !IsSilent(a, probed));
+        var balancers = addresses.Members.Select(addresses.FindLoadBalancer).OfType<EndpointAddress>()
+            .Where(address => areSilentMembersDown || !IsSilent(address, probed));
 
         var found = balancers.Union(members).Where(address => !IsProbed(address, probed)).ToList();
         var unconfirmed = areSilentMembersDown || mayBeConfigured ? [] : silent;

@@ -332,6 +332,25 @@ public sealed class MemberDiscoveryTests
     }
 
     [Fact]
+    public void Advertised_service_that_is_down_at_startup_is_probed_only_if_the_own_addresses_work()
+    {
+        var list = Advertise("http://etcd:2379", "http://mN:2379");
+
+        Update(CreateDiscovery(), list, "etcd").Added.Select(a => a.Label).Should().Equal("etcd:2379", "m2:2379", "m3:2379");
+        _probed[0] = Probed("http://10.0.0.1:2379", EndpointSource.Configured, member: 1);
+        Update(CreateDiscovery(), list, "etcd", "m1", "m2", "m3").Added.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Service_that_has_never_responded_is_not_taken_for_a_member()
+    {
+        var view = CreateView(Advertise("http://etcd:2379", "http://mN:2379"));
+
+        view.FindMember(Probed("http://etcd:2379", EndpointSource.Discovered)).Should().BeNull();
+        view.FindMember(Probed("http://m2:2379", EndpointSource.Discovered)).Should().Be((2UL, "m2"));
+    }
+
+    [Fact]
     public void Service_that_is_advertised_first_is_probed_alongside_the_members()
     {
         var list = Advertise("http://etcd:2379", "http://mN:2379");

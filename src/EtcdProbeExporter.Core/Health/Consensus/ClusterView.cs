@@ -100,10 +100,13 @@ internal sealed record ClusterView
             return (id, GetMemberName(MemberList, id));
         }
 
-        var address = "://" + endpoint.Address.Authority;
-        var member = MemberList?.FirstOrDefault(m => endpoint.Address.Socket is not null ? m.Advertises(endpoint.Address.Authority)
-            : m.ClientUrls.Any(url => url.EndsWith(address, StringComparison.OrdinalIgnoreCase)));
-        return member is null ? null : (member.Id, member.Name);
+        // An address that several members advertise, such as a load balancer, does not identify any of them.
+        var advertisers = MemberList?.Where(AdvertisesEndpoint).ToList();
+        return advertisers is [var owner] ? (owner.Id, owner.Name) : null;
+
+        bool AdvertisesEndpoint(ClusterMember member) => endpoint.Address.Socket is not null
+            ? member.Advertises(endpoint.Address.Authority)
+            : member.ClientUrls.Any(url => url.EndsWith($"://{endpoint.Address.Authority}", StringComparison.OrdinalIgnoreCase));
     }
 
     /// <summary>Builds a view. The result depends only on the arguments.</summary>
