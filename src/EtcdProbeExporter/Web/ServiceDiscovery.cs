@@ -37,10 +37,11 @@ internal static class ServiceDiscovery
         var excluded = state.View.Mismatch.RepeatedMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
         var endpoints = state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label)).ToList();
 
-        // Once every member has its own endpoint, and those work from here, a load balancer only repeats one member's metrics.
+        // Once discovery has found a working endpoint for every member, a load balancer only repeats one member's metrics.
         var direct = endpoints.FindAll(endpoint => endpoint.Kind != EndpointKind.Gateway);
         var memberCount = state.View.MemberList?.Count(member => !member.NeverStarted);
-        return direct.Count >= memberCount && direct.Exists(endpoint => endpoint.HasResponded) ? direct : endpoints;
+        var coversAllMembers = direct.Count >= memberCount && direct.Exists(endpoint => endpoint.HasResponded);
+        return state.UsesDiscovery && coversAllMembers ? direct : endpoints;
     }
 
     /// <param name="member">The member's name, or an empty string if it is not known yet.</param>

@@ -65,17 +65,19 @@ public sealed class ServiceDiscoveryTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Load_balancer_is_a_target_only_if_no_own_address_works(bool ownAddressesWork)
+    [InlineData(true, true, false)]
+    [InlineData(true, false, true)]
+    [InlineData(false, true, true)]
+    public void Load_balancer_is_a_target_until_discovery_reaches_every_member(bool usesDiscovery, bool ownAddressesWork, bool isTarget)
     {
         var members = TestClusters.Healthy().Probes.Endpoints.Select(e => e with { Kind = ownAddressesWork ? EndpointKind.Member : null });
         var balancer = TestClusters.CreateEndpoint(4, TestMembers.Status(1, 1)) with { Kind = EndpointKind.Gateway };
-        var exporter = new FakeExporter { Cluster = Cluster, State = TestClusters.CreateState([balancer, .. members]) };
+        var state = TestClusters.CreateState([balancer, .. members]) with { UsesDiscovery = usesDiscovery };
+        var exporter = new FakeExporter { Cluster = Cluster, State = state };
 
         var body = Encoding.UTF8.GetString(ServiceDiscovery.Serialize(exporter, Exporter, direct: false));
 
-        body.Contains("m4:2379", StringComparison.Ordinal).Should().Be(!ownAddressesWork);
+        body.Contains("m4:2379", StringComparison.Ordinal).Should().Be(isTarget);
     }
 
     [Theory]
