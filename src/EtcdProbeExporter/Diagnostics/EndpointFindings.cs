@@ -82,10 +82,8 @@ internal static class EndpointFindings
             if (endpoint.State != EndpointState.ApplyStalled || !StallMessages.IsApplyStalledOnAllVoters(state))
             {
                 var (summary, evidence) = Describe(cause, endpoint, state);
-                yield return Finding.CreateFault(cause, label, summary, evidence) with
-                {
-                    StepTemplate = cause.State == EndpointState.Unauthorized ? PermissionGrant.FindStepTemplate(probes.Operations) : null,
-                };
+                var stepTemplate = EndpointCauses.FindStepTemplate(cause, endpoint);
+                yield return Finding.CreateFault(cause, label, summary, evidence) with { StepTemplate = stepTemplate };
             }
         }
         else if (endpoint.State == EndpointState.Learner)

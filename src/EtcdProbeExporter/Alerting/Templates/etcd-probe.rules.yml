@@ -636,6 +636,7 @@ groups:
           not_serving: "Cause not determined. Read the log output of member {member} on node {node}, which may be catching up or exiting. Also check its listen address and the firewall."
           restarting: "Cause not determined. Check the kernel log of node {node} and the container's last state for an OOM kill. Otherwise, look up the last log lines of member {member} in the runbook MemberWillNotStart."
           down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
+          down_without_dns_record: "Start member {member} on node {node}: {endpoint} has no DNS record, as for a stopped pod. If the member is running, repair the record instead."
           down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
           cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
           removed: "Correct the exporter's configuration: remove {endpoint}. Its member was removed from the cluster."

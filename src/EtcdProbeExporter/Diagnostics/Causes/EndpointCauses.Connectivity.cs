@@ -25,14 +25,14 @@ internal static partial class EndpointCauses
     public static readonly Cause DnsNameNotFound =
         new("name_unknown", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
-            RequiredEvidence = "The DNS lookup returns no address, and the name is not known to work or its member still responds.",
+            RequiredEvidence = "The DNS lookup returns no address, and the name is not known to work or its member is still running.",
             PresentTense = "cannot be resolved (the DNS lookup returns no address)",
             PastTense = "could not be resolved (the DNS lookup returned no address)",
             ShortText = "no DNS record",
             State = EndpointState.Unreachable,
             Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, cluster) => HasProblem(endpoint, ConnectionProblem.HostNotFound)
-                && (endpoint.IsResponding || !IsKnownToWork(endpoint.Probes, cluster)),
+                && (endpoint.IsResponding || IsAliveForPeers(endpoint, cluster) || !IsKnownToWork(endpoint.Probes, cluster)),
         };
 
     public static readonly Cause WrongScheme =

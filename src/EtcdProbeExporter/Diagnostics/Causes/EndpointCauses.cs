@@ -160,6 +160,17 @@ internal static partial class EndpointCauses
             : cause;
     }
 
+    /// <summary>Returns a step that fits the endpoint's errors better than that of the cause, or null if there is none.</summary>
+    public static string? FindStepTemplate(Cause cause, EndpointHealth endpoint)
+    {
+        if (cause == Down && HasProblem(endpoint, ConnectionProblem.HostNotFound))
+        {
+            return RunbookSteps.ForAlert(cause.Alert.Name).GetText(["down_without_dns_record"]);
+        }
+
+        return cause.State == EndpointState.Unauthorized ? PermissionGrant.FindStepTemplate(endpoint.Probes.Operations) : null;
+    }
+
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>
     /// <param name="hasLeader">Whether a quorum of the cluster agrees on a leader.</param>
     public static Severity GetSeverity(EndpointState state, bool hasLeader)

@@ -111,7 +111,7 @@ public sealed class CauseDefinitionTests
         var known = Definitions.Select(definition => definition.Name).Concat(EnumLabels.All<EndpointState>().Select(state => state.Label()))
             .Concat(EnumLabels.All<StallLocation>().Select(location => location.Label()))
             .Concat(["cluster", "otherwise", "not_probed", "learner_not_probed", "foreign_cluster", "behind", "permission_denied"])
-            .Append("discovered")
+            .Concat(["discovered", "down_without_dns_record"])
             .ToHashSet();
 
         AlertCatalog.All.Select(alert => alert.Name).Distinct().SelectMany(name => RunbookSteps.ForAlert(name).Steps)
@@ -256,6 +256,16 @@ public sealed class CauseDefinitionTests
         FormatStep(diagnosed).Should().Be("start member");
         diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Investigate);
         diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().Mention(Phrases.NeededForQuorum);
+    }
+
+    [Theory]
+    [InlineData(300, "name_unknown")]
+    [InlineData(0, "down")]
+    public void Member_that_loses_its_DNS_record_is_down_only_without_peer_traffic(double receivedBytes, string cause)
+    {
+        var endpoint = CreateFailingEndpoint(FailureReason.Dns, ConnectionProblem.HostNotFound) with { Kind = EndpointKind.Member };
+
+        GetCauseAndStep(CreateCluster(endpoint).With(CreatePeerTraffic(2, receivedBytes))).Cause.Should().Be(cause);
     }
 
     /// <summary>The peers receive traffic from the member, so a restart would not help.</summary>
