@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Health;
 
 /// <summary>The properties of each endpoint state, in one table so that a new state has to be described in only one place.</summary>
@@ -91,4 +93,8 @@ internal sealed record EndpointStateTraits(string DisplayName, QuorumParticipati
     public bool HasAlarm { get; private init; }
 
     public static EndpointStateTraits Get(EndpointState state) => Definitions[state];
+
+    /// <summary>Returns <see cref="FailsWrites"/> for the state with the given label, or false if the label is unknown.</summary>
+    public static bool FailsWritesIn(string? stateLabel) =>
+        EnumLabels.Find<EndpointState>(stateLabel) is { } state && Get(state).FailsWrites;
 }

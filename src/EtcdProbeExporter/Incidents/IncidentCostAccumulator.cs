@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -79,10 +78,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
 
     /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
     private static bool HasJustStartedFailing(EvaluationDelta delta, string endpoint) =>
-        delta.Events.Any(e => e.Kind == EventKind.State && e.Endpoint == endpoint && !FailsWrites(e.Before));
-
-    private static bool FailsWrites(string? stateLabel) =>
-        EnumLabels.Find<EndpointState>(stateLabel) is { } state && EndpointStateTraits.Get(state).FailsWrites;
+        delta.Events.Any(e => e.Kind == EventKind.State && e.Endpoint == endpoint && !EndpointStateTraits.FailsWritesIn(e.Before));
 
     /// <summary>
     /// Returns the total time without writes. Once the cluster probe's put has failed, the outage is measured from the last acknowledged

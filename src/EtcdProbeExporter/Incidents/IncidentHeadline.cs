@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
@@ -143,7 +142,8 @@ internal static class IncidentHeadline
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
         var isExporterSide = cause.Kind is CauseKind.ExporterSide or CauseKind.BehindProxy;
         var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
-        var failing = incident.Faults.Where(f => f.Until is null && FailsWrites(f.State)).Select(f => f.Endpoint).ToHashSet();
+        var failing = incident.Faults.Where(f => f.Until is null && EndpointStateTraits.FailsWritesIn(f.State))
+            .Select(f => f.Endpoint).ToHashSet();
         var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
             .ThenByDescending(e => e.NotWritableSeconds)
             .FirstOrDefault();
@@ -222,14 +222,12 @@ internal static class IncidentHeadline
         return "Writes still succeed";
     }
 
-    private static bool FailsWrites(string? stateLabel) =>
-        EnumLabels.Find<EndpointState>(stateLabel) is { } state && EndpointStateTraits.Get(state).FailsWrites;
-
     private static string DescribeEndpointOutage(Incident incident, EndpointCost endpoint, bool isOngoing, Func<double, string> lasting)
     {
         var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
         var onsets = incident.Timeline.Count(e =>
-            e.Kind == EventKind.State && e.Endpoint == endpoint.Endpoint && FailsWrites(e.After) && !FailsWrites(e.Before));
+            e.Kind == EventKind.State && e.Endpoint == endpoint.Endpoint
+            && EndpointStateTraits.FailsWritesIn(e.After) && !EndpointStateTraits.FailsWritesIn(e.Before));
         var failed = isOngoing ? "have failed" : "failed";
         var intermittently = onsets > 1 ? " intermittently" : "";
         return $"Writes through {name} {failed}{intermittently}{lasting(endpoint.NotWritableSeconds)}";
