@@ -28,8 +28,13 @@ internal static class LeaseProblemDetector
         }
 
         var failed = keepAlives.RecentTicks.Reverse().TakeWhile(s => s.Outcome != TickOutcome.Succeeded).ToList();
-        return failed.Count >= KeepAliveFailureThreshold
-            && put.RecentTicks.Where(s => s.StartedAt >= failed[^1].StartedAt).ToList() is { Count: > 1 } puts
-            && puts.TrueForAll(s => s.Outcome == TickOutcome.Succeeded);
+        if (failed.Count < KeepAliveFailureThreshold)
+        {
+            return false;
+        }
+
+        var firstFailureAt = failed[^1].StartedAt;
+        var puts = put.RecentTicks.Where(s => s.StartedAt >= firstFailureAt).ToList();
+        return puts.Count > 1 && puts.TrueForAll(s => s.Outcome == TickOutcome.Succeeded);
     }
 }

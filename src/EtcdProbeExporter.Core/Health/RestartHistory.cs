@@ -64,7 +64,12 @@ internal sealed record RestartHistory
             return history;
         }
 
-        return (StartTimeSeconds is null ? history : history.AddExit(now)) with { StartTimeSeconds = startTime };
+        if (StartTimeSeconds is not null)
+        {
+            history = history.AddExit(now); // The process was replaced between two probes.
+        }
+
+        return history with { StartTimeSeconds = startTime };
     }
 
     private static bool IsSame(double startTime, double? other) => other is { } known

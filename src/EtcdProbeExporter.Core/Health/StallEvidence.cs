@@ -70,8 +70,8 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
             evidence = EvaluateFromIndexes(endpoint, hang, progress, others);
         }
 
-        return evidence is { IsUndecided: true } or { Location: StallLocation.Backend or StallLocation.Database }
-            && IsInLongApply(progress, others, now)
+        var mayBeLongApply = evidence.IsUndecided || evidence.Location is StallLocation.Backend or StallLocation.Database;
+        return mayBeLongApply && IsInLongApply(progress, others, now)
             ? new StallEvidence(StallLocation.Apply, NeedsMetrics: evidence.NeedsMetrics)
             : evidence;
     }

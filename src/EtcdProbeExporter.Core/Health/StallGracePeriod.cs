@@ -26,6 +26,13 @@ internal readonly record struct StallGracePeriod(TimeSpan WhenStatusResponds, Ti
 
     /// <param name="noticedAt">When the first operation timed out.</param>
     /// <param name="firstEvaluatedAt">The time of the first evaluation that could not locate the stall.</param>
-    public bool HasExpired(bool isStatusHung, Instant noticedAt, Instant firstEvaluatedAt, Instant now) =>
-        isStatusHung ? now > firstEvaluatedAt && now - noticedAt >= WhenStatusHangs : now - firstEvaluatedAt >= WhenStatusResponds;
+    public bool HasExpired(bool isStatusHung, Instant noticedAt, Instant firstEvaluatedAt, Instant now)
+    {
+        if (isStatusHung)
+        {
+            return now > firstEvaluatedAt && now - noticedAt >= WhenStatusHangs;
+        }
+
+        return now - firstEvaluatedAt >= WhenStatusResponds;
+    }
 }

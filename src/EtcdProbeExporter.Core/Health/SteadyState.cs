@@ -24,17 +24,30 @@ internal static class SteadyState
     private static bool IsConfirmed(EndpointHealth health, EndpointSnapshot current)
     {
         var previous = health.Probes;
-        return previous.Address == current.Address && ReferenceEquals(previous.Members, current.Members) && health.State switch
+        if (previous.Address != current.Address || !ReferenceEquals(previous.Members, current.Members))
         {
-            EndpointState.Healthy => previous.AllOperations.All(IsFast) && current.AllOperations.All(IsFast)
-                && GetSummary(previous.Status) == GetSummary(current.Status)
-                && (previous.ReconnectCount, previous.NewConnectionError) == (current.ReconnectCount, current.NewConnectionError),
-            EndpointState.Unresponsive or EndpointState.Unreachable =>
-                (previous.AcceptsConnections, previous.HasLateResponses) == (current.AcceptsConnections, current.HasLateResponses)
-                && previous.Operations.Select(GetOutcome).SequenceEqual(current.Operations.Select(GetOutcome)),
+            return false;
+        }
+
+        return health.State switch
+        {
+            EndpointState.Healthy => IsStillHealthy(previous, current),
+            EndpointState.Unresponsive or EndpointState.Unreachable => IsStillDown(previous, current),
             _ => false,
         };
     }
+
+    private static bool IsStillHealthy(EndpointSnapshot previous, EndpointSnapshot current) =>
+        previous.AllOperations.All(IsFast)
+        && current.AllOperations.All(IsFast)
+        && GetSummary(previous.Status) == GetSummary(current.Status)
+        && previous.ReconnectCount == current.ReconnectCount
+        && previous.NewConnectionError == current.NewConnectionError;
+
+    private static bool IsStillDown(EndpointSnapshot previous, EndpointSnapshot current) =>
+        previous.AcceptsConnections == current.AcceptsConnections
+        && previous.HasLateResponses == current.HasLateResponses
+        && previous.Operations.Select(GetOutcome).SequenceEqual(current.Operations.Select(GetOutcome));
 
     private static bool IsFast(OperationSnapshot operation) =>
         operation.Last is { Succeeded: true } last && last.Duration < MaxLatency && operation.InFlightDuration < MaxLatency;

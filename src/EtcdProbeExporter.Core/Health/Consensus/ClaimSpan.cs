@@ -30,6 +30,8 @@ internal sealed class ClaimSpan(StatusSample first)
 
     private Instant LastSentAt => LatestSample.SentAt;
 
+    private bool HasDefiniteInterval => FirstReceivedAt <= LastSentAt;
+
     public void Extend(StatusSample sample)
     {
         // An advance across a missed response proves nothing, because the member may have lost and regained leadership in between.
@@ -50,10 +52,12 @@ internal sealed class ClaimSpan(StatusSample first)
     /// definitely claimed it intersect, or if a whole sample of one member lies within that interval of the other.
     /// </summary>
     public static bool DefinitelyOverlap(ClaimSpan a, ClaimSpan b) =>
-        (a.FirstReceivedAt <= a.LastSentAt && b.FirstReceivedAt <= b.LastSentAt && a.FirstReceivedAt <= b.LastSentAt
-            && b.FirstReceivedAt <= a.LastSentAt)
-        || a.DefinitelyContains(b._first) || a.DefinitelyContains(b.LatestSample) || b.DefinitelyContains(a._first)
-        || b.DefinitelyContains(a.LatestSample);
+        DefiniteIntervalsIntersect(a, b) || a.ContainsSampleOf(b) || b.ContainsSampleOf(a);
+
+    private static bool DefiniteIntervalsIntersect(ClaimSpan a, ClaimSpan b) =>
+        a.HasDefiniteInterval && b.HasDefiniteInterval && a.FirstReceivedAt <= b.LastSentAt && b.FirstReceivedAt <= a.LastSentAt;
+
+    private bool ContainsSampleOf(ClaimSpan other) => DefinitelyContains(other._first) || DefinitelyContains(other.LatestSample);
 
     private bool DefinitelyContains(StatusSample sample) => FirstReceivedAt <= sample.SentAt && sample.ReceivedAt <= LastSentAt;
 }

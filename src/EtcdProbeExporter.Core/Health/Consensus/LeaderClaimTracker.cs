@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Health.Consensus;
 internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
 {
     private readonly Dictionary<ulong, ClaimSpan> _spans = [];
-    private readonly Dictionary<(ulong, ulong), LeaderConflict> _conflicts = [];
+    private readonly Dictionary<(ulong A, ulong B), LeaderConflict> _conflicts = [];
 
     public IReadOnlyCollection<ClaimSpan> Spans => _spans.Values;
 
@@ -66,7 +66,7 @@ internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
     {
         foreach (var (pair, conflict) in _conflicts.ToList())
         {
-            if (_spans.GetValueOrDefault(pair.Item1) != conflict.A || _spans.GetValueOrDefault(pair.Item2) != conflict.B)
+            if (Find(pair.A) != conflict.A || Find(pair.B) != conflict.B)
             {
                 _conflicts.Remove(pair);
             }

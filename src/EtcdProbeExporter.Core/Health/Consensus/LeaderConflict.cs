@@ -43,9 +43,13 @@ internal sealed class LeaderConflict(ClaimSpan a, ClaimSpan b, Instant since)
     /// <summary>Updates the conflict from the latest samples of both claimants.</summary>
     public void Update(Instant now)
     {
-        _sameTermSince = IsSameTerm ? _sameTermSince ?? now : null;
-        if (!IsSameTerm)
+        if (IsSameTerm)
         {
+            _sameTermSince ??= now;
+        }
+        else
+        {
+            _sameTermSince = null;
             CommitAlternations = 0;
         }
 

@@ -12,9 +12,14 @@ internal sealed class MemberListComparer : IEqualityComparer<IReadOnlyList<Clust
 
     public bool Equals(IReadOnlyList<ClusterMember>? x, IReadOnlyList<ClusterMember>? y)
     {
-        if (ReferenceEquals(x, y) || x is null || y is null || x.Count != y.Count)
+        if (ReferenceEquals(x, y))
         {
-            return ReferenceEquals(x, y);
+            return true;
+        }
+
+        if (x is null || y is null || x.Count != y.Count)
+        {
+            return false;
         }
 
         for (var i = 0; i < x.Count; i++)
