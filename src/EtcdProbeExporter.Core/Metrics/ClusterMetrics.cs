@@ -85,10 +85,7 @@ internal static class ClusterMetrics
             "Revision that the last linearizable read of the cluster probe returned, labeled with the cluster ID (hex). "
                 + "Absent if that read failed or is more than 30s old.",
             ["cluster_id"],
-            c => c.Probes.GetLastResult(ProbeOperation.Get) is { Succeeded: true, Response: { } response } read
-                && GetClusterId(c) == response.ClusterId && c.Probes.TakenAt - read.EndedAt < TimeSpan.FromSeconds(30)
-                ? [new(response.Revision, FormatId(response.ClusterId))]
-                : [])
+            c => FindRecentRead(c) is { } response ? [new(response.Revision, FormatId(response.ClusterId))] : [])
         .Gauge(
             "etcd_probe_cluster_writable",
             "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) or not (0). "
@@ -235,6 +232,18 @@ internal static class ClusterMetrics
 
     /// <summary>Returns the last known cluster ID, or null if there is none or no endpoint represents an etcd member.</summary>
     private static ulong? GetClusterId(ClusterState state) => state.Probes.HasMembers ? state.Probes.ClusterId : null;
+
+    /// <summary>Returns the cluster probe's last read, or null if it failed, is too old or was served by another cluster.</summary>
+    private static ResponseMetadata? FindRecentRead(ClusterState state)
+    {
+        if (state.Probes.GetLastResult(ProbeOperation.Get) is not { Succeeded: true, Response: { } response } read)
+        {
+            return null;
+        }
+
+        var isRecent = state.Probes.TakenAt - read.EndedAt < TimeSpan.FromSeconds(30);
+        return isRecent && GetClusterId(state) == response.ClusterId ? response : null;
+    }
 
     private static string FormatId(ulong? id) => id is { } known ? EtcdId.Format(known) : "";
 

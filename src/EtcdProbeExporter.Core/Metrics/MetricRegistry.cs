@@ -32,8 +32,11 @@ internal sealed class MetricRegistry
     public DateTimeOffset Now => _time.GetUtcNow();
 
     /// <summary>Returns the families of the given tables, and registers the metrics that are new.</summary>
-    public MetricFamilySet<T> GetFamilies<T>(params MetricTable<T>[] tables) => new(
-        this, [.. tables.SelectMany(table => table.Definitions).Select(d => (d, _families.GetValueOrDefault(d.Name) ?? Register(d)))]);
+    public MetricFamilySet<T> GetFamilies<T>(params MetricTable<T>[] tables)
+    {
+        var definitions = tables.SelectMany(table => table.Definitions);
+        return new MetricFamilySet<T>(this, [.. definitions.Select(definition => (definition, GetOrRegister(definition)))]);
+    }
 
     /// <summary>Adds a metric to the exposition, which lists the metrics in this order.</summary>
     public RegisteredFamily Register(MetricDefinition definition)
@@ -53,6 +56,9 @@ internal sealed class MetricRegistry
         _families.Add(definition.Name, family); // Throws on a duplicate name, which is a bug.
         return family;
     }
+
+    private RegisteredFamily GetOrRegister(MetricDefinition definition) =>
+        _families.GetValueOrDefault(definition.Name) ?? Register(definition);
 }
 
 /// <summary>Holds the registered families of one or more tables that read from the same source type.</summary>

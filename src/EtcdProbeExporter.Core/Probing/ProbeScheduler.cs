@@ -76,7 +76,8 @@ internal sealed class ProbeScheduler(
             while (!_isStopped)
             {
                 var dueAt = _schedule.GetDueTime(_nextTick);
-                if (dueAt - time.Now() is { Ticks: > 0 } remaining)
+                var remaining = dueAt - time.Now();
+                if (remaining > TimeSpan.Zero)
                 {
                     _timer!.Change(remaining, _schedule.Interval);
                     return;

@@ -28,9 +28,14 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
     /// <summary>Makes all unsupported operations due for a retry if a new connection was established.</summary>
     public void OnConnectAttempt(ConnectAttempt attempt)
     {
+        if (attempt.FailedPhase is not null)
+        {
+            return;
+        }
+
         lock (_lock)
         {
-            _all = attempt.FailedPhase is null ? [.. _all.Select(u => u with { ShouldRetry = true })] : _all;
+            _all = [.. _all.Select(u => u with { ShouldRetry = true })];
         }
     }
 
@@ -46,8 +51,8 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
         {
             if (!IsUnsupportedByKind(operation))
             {
-                MarkUnsupported(new UnsupportedOperation(
-                    operation, result.Detail, operation == ProbeOperation.Put && cluster.Probe.Write == WriteMode.Commit));
+                var isTransaction = operation == ProbeOperation.Put && cluster.Probe.Write == WriteMode.Commit;
+                MarkUnsupported(new UnsupportedOperation(operation, result.Detail, isTransaction));
             }
 
             return result;

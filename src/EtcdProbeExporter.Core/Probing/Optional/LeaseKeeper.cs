@@ -23,7 +23,9 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
     private HeldLease? _held;
     private HeldLease? _abandoned;
     private Instant? _lastAbandonedAt;
-    private volatile LeaseAnomalies _anomalies = new(null, null); // Immutable, because evaluations read it on other threads.
+
+    // The value is immutable, because evaluations read it on other threads.
+    private volatile LeaseAnomalies _anomalies = new(ExpiredEarlyAt: null, OverdueSince: null);
 
     /// <summary>Whether no lease is held. The next tick then requests a grant, which is a write.</summary>
     public bool NeedsGrant => _held is null;
@@ -75,7 +77,7 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
         _held = null;
         _abandoned = null;
         var timeout = options.Timeout.AtMost(MaxRevokeTimeout);
-        return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, timeout, default)));
+        return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, timeout, CancellationToken.None)));
     }
 
     private async Task<ProbeResult> RenewAsync(EtcdClient client, TimeSpan timeout, CancellationToken cancellationToken)
@@ -104,8 +106,8 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
 
             _held = null;
             var now = time.Now();
-            if (metadata.ClusterId == held.ClusterId && now - held.RenewedAt.Monotonic < held.Ttl
-                && time.GetUtcNow() - held.RenewedAt.Utc < held.Ttl)
+            var isWithinTtl = now - held.RenewedAt.Monotonic < held.Ttl && time.GetUtcNow() - held.RenewedAt.Utc < held.Ttl;
+            if (metadata.ClusterId == held.ClusterId && isWithinTtl)
             {
                 _anomalies = _anomalies with { ExpiredEarlyAt = now };
                 return result with

@@ -84,7 +84,8 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
     internal void RecordRace(ProbeResult call, Instant sentAt, Instant? respondedAt)
     {
         var now = _time.Now();
-        if (call.Failure is null or FailureReason.Timeout && now - sentAt >= _slowThreshold && !WasPausedSince(sentAt))
+        var succeededOrTimedOut = call.Failure is null or FailureReason.Timeout;
+        if (succeededOrTimedOut && now - sentAt >= _slowThreshold && !WasPausedSince(sentAt))
         {
             var wasOvertaken = respondedAt is { } at && now - at >= _slowThreshold / 2;
             lock (_lock)

@@ -31,7 +31,11 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
     /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        _self = endpoint.Member.MemberList.Members is { } members ? members.FirstOrDefault(m => m.Id == endpoint.Member.LastId) : _self;
+        if (endpoint.Member.MemberList.Members is { } members)
+        {
+            _self = members.FirstOrDefault(m => m.Id == endpoint.Member.LastId);
+        }
+
         if (endpoint.Kind != EndpointKind.Member || _self is not { } self)
         {
             return UnknownMemberRetryInterval;
@@ -66,8 +70,12 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
     /// must be seen before the old expiry triggers an alert. An expired certificate is checked at the probe interval, because an operator
     /// is waiting to see the renewal.
     /// </summary>
-    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry, TimeSpan probeInterval) => (timeToExpiry / 10)
-        .AtLeast(MinInterval).AtMost(MaxInterval).AtMost(timeToExpiry.AtLeast(probeInterval).AtLeast(MinExpiredInterval));
+    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry, TimeSpan probeInterval)
+    {
+        var usualDelay = (timeToExpiry / 10).AtLeast(MinInterval).AtMost(MaxInterval);
+        var expiredDelay = probeInterval.AtLeast(MinExpiredInterval);
+        return usualDelay.AtMost(timeToExpiry.AtLeast(expiredDelay));
+    }
 
     private TimeSpan GetNextCheckDelay(CertificateValidity certificate) =>
         GetNextCheckDelay(certificate.ChainNotAfter - endpoint.Cluster.Time.GetUtcNow(), endpoint.Cluster.Probe.Interval);

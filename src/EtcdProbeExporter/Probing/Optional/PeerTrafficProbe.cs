@@ -8,8 +8,15 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// <summary>Adds <see cref="PeerTrafficSamples"/> to each state, from the samples that have already been fetched.</summary>
 internal sealed class PeerTrafficProbe(ClusterContext cluster) : IEvidenceCollector
 {
-    public ClusterState Attach(ClusterState state) => SamplingPolicy.FindPeerReporter(state.Endpoints) is { } reporter
-        ? state.With(PeerTrafficSamples.From(
-            cluster.MemberMetrics.Get(reporter.Address.Label), new RaftTiming(cluster.Probe.ElectionTimeout), cluster.Time.Now()))
-        : state;
+    public ClusterState Attach(ClusterState state)
+    {
+        if (SamplingPolicy.FindPeerReporter(state.Endpoints) is not { } reporter)
+        {
+            return state;
+        }
+
+        var history = cluster.MemberMetrics.Get(reporter.Address.Label);
+        var timing = new RaftTiming(cluster.Probe.ElectionTimeout);
+        return state.With(PeerTrafficSamples.From(history, timing, cluster.Time.Now()));
+    }
 }

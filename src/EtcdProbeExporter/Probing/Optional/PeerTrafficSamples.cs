@@ -62,11 +62,14 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
             return true;
         }
 
-        var hasEarlierTraffic = receivedBytes > first.ReceivedBytes.GetValueOrDefault(id);
+        if (receivedBytes > first.ReceivedBytes.GetValueOrDefault(id))
+        {
+            return null; // The traffic has stopped only since the previous sample.
+        }
 
         // Vote requests are sparse, so without a leader the peer must send nothing for two spacings. Samples may be slightly early.
         var timeout = GetSpacing(Timing, last.Leader) * (last.Leader == 0 ? 1.8 : 0.9);
-        return hasEarlierTraffic || last.SampledAt - first.SampledAt < timeout ? null : false;
+        return last.SampledAt - first.SampledAt < timeout ? null : false;
     }
 
     /// <summary>

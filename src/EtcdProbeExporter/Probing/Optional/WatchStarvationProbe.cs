@@ -103,7 +103,7 @@ internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : I
         var requests = Channel.CreateUnbounded<WatchRequest>();
         using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var opened = await client.WatchAsync(
-            _cluster.Keys.Cluster, 0, _cluster.Probe.Timeout, cancellationToken, requests.Reader.ReadAllAsync(cts.Token));
+            _cluster.Keys.Cluster, startRevision: 0, _cluster.Probe.Timeout, cancellationToken, requests.Reader.ReadAllAsync(cts.Token));
         if (!opened.IsOk)
         {
             return null;
