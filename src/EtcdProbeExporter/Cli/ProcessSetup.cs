@@ -33,8 +33,8 @@ internal static class ProcessSetup
     public static CancellationToken Initialize()
     {
         Environment.SetEnvironmentVariable(ArrayPoolSizeVariable, Environment.GetEnvironmentVariable(ArrayPoolSizeVariable) ?? "1024");
-        Environment.SetEnvironmentVariable(HomeVariable, Environment.GetEnvironmentVariable(HomeVariable) is { Length: > 0 } home
-            ? home : "/");
+        var home = Environment.GetEnvironmentVariable(HomeVariable);
+        Environment.SetEnvironmentVariable(HomeVariable, string.IsNullOrEmpty(home) ? "/" : home);
         SignalRegistrations.Add(PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal));
         SignalRegistrations.Add(PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal));
 

@@ -30,9 +30,14 @@ internal sealed class StandardStreamWriter(Stream? stream, bool throwOnFailure) 
     {
         try
         {
+            if (stream is null)
+            {
+                throw new IOException("file descriptor is closed");
+            }
+
             var bytes = new byte[Encoding.GetByteCount(buffer)];
             Encoding.GetBytes(buffer, bytes);
-            (stream ?? throw new IOException("file descriptor is closed")).Write(bytes);
+            stream.Write(bytes);
             stream.Flush();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)

@@ -25,13 +25,15 @@ internal static class CertificateFindings
             (LatentCauses.PeerCertificateExpiring, $"the peer certificate of {endpointName}", probes.PeerPortCertificate),
         })
         {
-            if (certificate is not null)
+            if (certificate is null)
             {
-                var names = certificate.Subject.Length > 0 ? $" ({certificate.Subject}, issued by {certificate.Issuer})" : "";
-                yield return (cause, description + names, certificate.NotBefore, certificate.NotAfter);
+                continue;
             }
 
-            if (certificate?.ChainNotAfter < certificate?.NotAfter)
+            var names = certificate.Subject.Length > 0 ? $" ({certificate.Subject}, issued by {certificate.Issuer})" : "";
+            yield return (cause, description + names, certificate.NotBefore, certificate.NotAfter);
+
+            if (certificate.ChainNotAfter < certificate.NotAfter)
             {
                 yield return (cause, $"a CA certificate in the chain of {description}", null, certificate.ChainNotAfter);
             }

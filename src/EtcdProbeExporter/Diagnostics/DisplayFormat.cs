@@ -63,8 +63,15 @@ internal static class DisplayFormat
     public static string FormatChange(SignalChange change) =>
         $"{change.Signal.Name} {FormatSignal(change.Signal, change.Before)} → {FormatSignal(change.Signal, change.After)}";
 
+    /// <summary>Formats a value of a signal with its unit.</summary>
+    public static string FormatSignal(Signal signal, double value)
+    {
+        var suffix = signal.Kind == SignalKind.Rate && signal.Unit != SignalUnit.Cores ? "/s" : "";
+        return FormatValue(signal.Unit, value) + suffix;
+    }
+
     /// <summary>The limits keep a value from a broken member within the range of its type.</summary>
-    public static string FormatSignal(Signal signal, double value) => signal.Unit switch
+    private static string FormatValue(SignalUnit unit, double value) => unit switch
     {
         SignalUnit.Bytes => FormatBytes((long)value),
         SignalUnit.Seconds => FormatLatency(TimeSpan.FromSeconds(Math.Min(value, int.MaxValue))),
@@ -72,7 +79,7 @@ internal static class DisplayFormat
         SignalUnit.UnixTime => FormatTimestamp(DateTimeOffset.UnixEpoch.AddSeconds(Math.Min(value, uint.MaxValue))),
         SignalUnit.Version => $"{Math.Floor(value / 1e6)}.{Math.Floor(value / 1e3) % 1e3}.{value % 1e3}",
         _ => value < 10 ? $"{value:0.#}" : $"{value:0}",
-    } + (signal is { Kind: SignalKind.Rate, Unit: not SignalUnit.Cores } ? "/s" : "");
+    };
 
     /// <summary>Formats a member at the start of a sentence, so that no headline reads "default: default is down".</summary>
     public static string FormatSubject(string member, string cluster) =>
@@ -94,11 +101,16 @@ internal static class DisplayFormat
         GetUniqueMemberName(endpoint, view) is { Length: > 0 } name ? name : endpoint.Address.Label;
 
     /// <summary>Formats the member's version, and its storage version if that differs: <c>3.7.3, storage 3.6</c>.</summary>
-    public static string FormatVersion(MemberStatus status) =>
-        status.StorageVersion is { } storage && GetMajorMinor(storage) is var storageVersion
-            && storageVersion != GetMajorMinor(status.Version)
-            ? $"{status.Version}, storage {storageVersion}"
-            : status.Version;
+    public static string FormatVersion(MemberStatus status)
+    {
+        if (status.StorageVersion is null)
+        {
+            return status.Version;
+        }
+
+        var storageVersion = GetMajorMinor(status.StorageVersion);
+        return storageVersion == GetMajorMinor(status.Version) ? status.Version : $"{status.Version}, storage {storageVersion}";
+    }
 
     /// <summary>Formats the database size, and the quota if the member reports it.</summary>
     public static string FormatDatabaseSize(MemberStatus status) =>
@@ -161,8 +173,11 @@ internal static class DisplayFormat
     public static string GetMemberName(EndpointSnapshot endpoint, ClusterView view) => view.FindMember(endpoint)?.Name ?? "";
 
     /// <summary>Returns the name of the endpoint's member, or empty if it is unknown or another member has the same name.</summary>
-    public static string GetUniqueMemberName(EndpointSnapshot endpoint, ClusterView view) =>
-        GetMemberName(endpoint, view) is var name && MemberNames.IsShared(name, view.MemberList) ? "" : name;
+    public static string GetUniqueMemberName(EndpointSnapshot endpoint, ClusterView view)
+    {
+        var name = GetMemberName(endpoint, view);
+        return MemberNames.IsShared(name, view.MemberList) ? "" : name;
+    }
 
     /// <summary>Describes the server at an endpoint for a table: the member's name, or the kind of server.</summary>
     public static string DescribeServer(EndpointSnapshot endpoint, ClusterView view) => endpoint.Kind switch

@@ -14,10 +14,20 @@ internal sealed record UpgradeStep(Version From, Version To, Version ReleaseToIn
     public static UpgradeStep Create(RunningReleases running, Version target)
     {
         var last = UpgradeTarget.ToMinorVersion(target);
-        var from = running.Members.Count > 0 ? UpgradeTarget.ToMinorVersion(running.Lowest)
-            // If no member reports its version, assume the one before the target.
-            : UpgradeTarget.SupportedVersions.LastOrDefault(minor => minor < last) ?? last;
+        var from = GetCurrentMinorVersion(running, last);
         var to = UpgradeTarget.SupportedVersions.FirstOrDefault(minor => minor > from && minor <= last) ?? last;
-        return new UpgradeStep(from, to, to == last && target.Build >= 0 ? target : EtcdReleaseNotes.GetRecommendedRelease(to));
+        var hasPatchNumber = target.Build >= 0;
+        return new UpgradeStep(from, to, to == last && hasPatchNumber ? target : EtcdReleaseNotes.GetRecommendedRelease(to));
+    }
+
+    private static Version GetCurrentMinorVersion(RunningReleases running, Version targetMinor)
+    {
+        if (running.Members.Count > 0)
+        {
+            return UpgradeTarget.ToMinorVersion(running.Lowest);
+        }
+
+        // If no member reports its version, assume the one before the target.
+        return UpgradeTarget.SupportedVersions.LastOrDefault(minor => minor < targetMinor) ?? targetMinor;
     }
 }

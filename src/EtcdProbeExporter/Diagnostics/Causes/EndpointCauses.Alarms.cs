@@ -95,9 +95,7 @@ internal static partial class EndpointCauses
     {
         Name = "fragmented",
         RequiredEvidence = "A NOSPACE alarm, and less than 80% of the quota is in use.",
-        Condition = static (endpoint, _) => endpoint.Probes.Status is { DbSizeInUse: > 0 } status
-            && status.DbSizeInUse < Math.Min(status.DbSize, DatabaseQuota.Find(endpoint.Probes) ?? status.DbSize)
-                * MaxQuotaRatioToDisarm,
+        Condition = static (endpoint, _) => HasRoomAfterDefragmentation(endpoint.Probes),
     };
 
     public static readonly Cause CorruptAlarmWithHashMismatch =
@@ -149,6 +147,17 @@ internal static partial class EndpointCauses
     /// <summary>Returns whether the member's database is well below its quota, or null if the size or the quota is unknown.</summary>
     private static bool? HasRoom(EndpointSnapshot probes) =>
         probes.Status is { } status && DatabaseQuota.Find(probes) is { } quota ? status.DbSize < quota * MaxQuotaRatioToDisarm : null;
+
+    private static bool HasRoomAfterDefragmentation(EndpointSnapshot probes)
+    {
+        if (probes.Status is not { DbSizeInUse: > 0 } status)
+        {
+            return false;
+        }
+
+        var limit = DatabaseQuota.Find(probes) is { } quota ? Math.Min(status.DbSize, quota) : status.DbSize;
+        return status.DbSizeInUse < limit * MaxQuotaRatioToDisarm;
+    }
 
     private static long? FindLargestQuota(ClusterState cluster) => cluster.Members.Max(member => DatabaseQuota.Find(member.Probes));
 

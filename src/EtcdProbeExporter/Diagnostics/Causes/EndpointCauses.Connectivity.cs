@@ -212,8 +212,15 @@ internal static partial class EndpointCauses
     private static IEnumerable<ProbeResult> GetLatestFailures(EndpointHealth endpoint) =>
         endpoint.Probes.Operations.Select(operation => operation.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
 
-    private static bool IsProcessHung(EndpointHealth endpoint, ClusterState cluster) =>
-        endpoint.Probes is { AcceptsConnections: true, HasLateResponses: false, Process: not { IsRunning: true } }
-        && ((!MayBeStarting(endpoint) && cluster.PeerTraffic?.IsAlive(endpoint) == false)
-            || endpoint.Probes.Process is { HasStoppedResponding: true });
+    private static bool IsProcessHung(EndpointHealth endpoint, ClusterState cluster)
+    {
+        var probes = endpoint.Probes;
+        if (probes.AcceptsConnections != true || probes.HasLateResponses || probes.Process is { IsRunning: true })
+        {
+            return false;
+        }
+
+        var hasStoppedPeerTraffic = !MayBeStarting(endpoint) && cluster.PeerTraffic?.IsAlive(endpoint) == false;
+        return hasStoppedPeerTraffic || probes.Process is { HasStoppedResponding: true };
+    }
 }

@@ -143,8 +143,10 @@ internal static partial class EndpointCauses
     private static bool HasRegainedLeader(EndpointHealth endpoint)
     {
         var sample = endpoint.Probes.Sample;
-        var leaderlessAt = GetLatestFailures(endpoint).Where(last => last.Failure == FailureReason.NoLeader)
-            .Select(last => (Instant?)last.EndedAt).Append(sample is { Status.HasLeader: false } ? sample.ReceivedAt : null).Max();
+        var rejectedAt = GetLatestFailures(endpoint).Where(last => last.Failure == FailureReason.NoLeader)
+            .Select(last => (Instant?)last.EndedAt);
+        Instant? reportedAt = sample is { Status.HasLeader: false } ? sample.ReceivedAt : null;
+        var leaderlessAt = rejectedAt.Append(reportedAt).Max();
         return (sample is { Status.HasLeader: true } && IsAfterLeaderLoss(sample.SentAt))
             || endpoint.Probes.Operations.Any(
                 o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last }

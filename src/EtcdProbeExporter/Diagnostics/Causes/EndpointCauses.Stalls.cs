@@ -41,8 +41,8 @@ internal static partial class EndpointCauses
     public static readonly Cause DiskStillStalled = DiskStalled with
     {
         StallLocations = [StallLocation.Wal, StallLocation.Backend],
-        Condition = static (endpoint, _) => endpoint.Probes.Storage is not { IsDroppingMessages: true }
-            && !(endpoint.Probes.Storage?.Samples is [var previous, var current] && current.HasWalAdvancedSince(previous)),
+        Condition = static (endpoint, _) =>
+            endpoint.Probes.Storage is not { IsDroppingMessages: true } && !HasWalAdvanced(endpoint.Probes),
         ContextCondition = WasDiskStalled,
     };
 
@@ -103,12 +103,18 @@ internal static partial class EndpointCauses
         var known = memory.StalledDisks;
         var now = state.Probes.TakenAt;
         var recovered = known.Keys.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true });
-        var stalled = findings.Where(f => f.Cause?.Name == DiskStalled.Name).Select(f => state.FindEndpoint(f.Endpoint)!)
-            .Where(e => e.StateDuration >= MinRememberedStall || known.ContainsKey(e.Label)
-                || now - memory.Suspects.GetValueOrDefault(e.Label)?.Since >= memory.HoldDuration)
-            .Select(e => KeyValuePair.Create(e.Label, now));
-        return memory with { StalledDisks = known.RemoveRange(recovered).SetItems(stalled) };
+        var stalled = findings.Where(f => f.Cause?.Name == DiskStalled.Name).Select(f => state.FindEndpoint(f.Endpoint)!);
+        var confirmed = stalled.Where(HasLasted).Select(endpoint => KeyValuePair.Create(endpoint.Label, now));
+        return memory with { StalledDisks = known.RemoveRange(recovered).SetItems(confirmed) };
+
+        bool HasLasted(EndpointHealth endpoint) =>
+            endpoint.StateDuration >= MinRememberedStall
+            || known.ContainsKey(endpoint.Label)
+            || (memory.Suspects.TryGetValue(endpoint.Label, out var suspect) && now - suspect.Since >= memory.HoldDuration);
     }
+
+    private static bool HasWalAdvanced(EndpointSnapshot probes) =>
+        probes.Storage?.Samples is [var previous, var current] && current.HasWalAdvancedSince(previous);
 
     /// <summary>Whether the previous evaluation diagnosed a disk stall that had been confirmed.</summary>
     private static bool WasDiskStalled(CauseContext context)

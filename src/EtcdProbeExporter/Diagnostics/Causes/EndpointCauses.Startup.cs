@@ -50,9 +50,7 @@ internal static partial class EndpointCauses
         ShortText = "running, not joined",
         StartsMember = true,
         State = EndpointState.Unresponsive,
-        Condition = static (endpoint, cluster) => IsRunningWithoutServing(endpoint) && (endpoint.Probes.Process!.HasLeader is { } hasLeader
-            ? !hasLeader
-            : !cluster.View.HasEffectiveLeader || cluster.PeerTraffic?.IsAlive(endpoint) == false),
+        Condition = static (endpoint, cluster) => IsRunningWithoutServing(endpoint) && FollowsNoLeader(endpoint, cluster),
         StepRunbook = Cause.StartupRunbook,
     };
 
@@ -107,10 +105,32 @@ internal static partial class EndpointCauses
         endpoint is { PreviousState: EndpointState.Unreachable, Probes.AcceptsConnections: true };
 
     /// <summary>The leader's transfer does not end when the receiver hangs.</summary>
-    private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster) =>
-        cluster.View.FindMember(endpoint.Probes) is { Id: var id }
-        && cluster.FindEndpoint(cluster.View.Leader?.Endpoint)?.Probes.Metrics?.SnapshotReceivers.Contains(id) == true
-        && !(endpoint.State == EndpointState.Unresponsive && IsProcessHung(endpoint, cluster));
+    private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster)
+    {
+        if (cluster.View.FindMember(endpoint.Probes) is not { } member)
+        {
+            return false;
+        }
+
+        var leaderMetrics = cluster.FindEndpoint(cluster.View.Leader?.Endpoint)?.Probes.Metrics;
+        if (leaderMetrics is null || !leaderMetrics.SnapshotReceivers.Contains(member.Id))
+        {
+            return false;
+        }
+
+        var isHung = endpoint.State == EndpointState.Unresponsive && IsProcessHung(endpoint, cluster);
+        return !isHung;
+    }
+
+    private static bool FollowsNoLeader(EndpointHealth endpoint, ClusterState cluster)
+    {
+        if (endpoint.Probes.Process?.HasLeader is { } hasLeader)
+        {
+            return !hasLeader;
+        }
+
+        return !cluster.View.HasEffectiveLeader || cluster.PeerTraffic?.IsAlive(endpoint) == false;
+    }
 
     private static bool IsNewLearner(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint is { Progress: null, PreviousState: not EndpointState.Learner, State: not EndpointState.Foreign }

@@ -21,9 +21,14 @@ internal sealed record Baseline(Instant Onset, DateTimeOffset OnsetUtc, IReadOnl
         this with { Members = Members.UnionBy(Capture(state, Onset).Members, member => member.Key).ToDictionary() };
 
     /// <summary>Returns the signals that moved from one period to any of the later ones, largest change first.</summary>
-    public static IEnumerable<SignalChange> Compare(SignalPeriod before, params SignalPeriod?[] later) => Signals.All
-        .Select(signal => later.OfType<SignalPeriod>().Select(after => signal.Compare(before, after)).MaxBy(c => c?.Factor))
-        .OfType<SignalChange>().OrderByDescending(change => change.Factor);
+    public static IEnumerable<SignalChange> Compare(SignalPeriod before, params SignalPeriod?[] later)
+    {
+        var periods = later.OfType<SignalPeriod>();
+        return Signals.All.Select(FindLargestChange).OfType<SignalChange>().OrderByDescending(change => change.Factor);
+
+        SignalChange? FindLargestChange(Signal signal) =>
+            periods.Select(after => signal.Compare(before, after)).MaxBy(change => change?.Factor);
+    }
 
     /// <summary>Returns the member's time before the onset, or null if it was not sampled then.</summary>
     public SignalPeriod? FindPeriod(string endpoint) => Members.GetValueOrDefault(endpoint)?.Signals.GetPeriodBefore(Onset);
