@@ -1210,7 +1210,7 @@ spec:
       expr: |-
         deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) * 86400
           and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
-    # Pages if a member's database file has almost reached its quota. Before etcd 3.6, the exporter knows the quota only if it can read
+    # Pages if a member's database file has almost reached its quota. Before etcd 3.6.6, the exporter may know the quota only from
     # the member's metrics, so etcd-server.rules.yml has the same alert for etcd's own metrics.
     - alert: EtcdDatabaseFillingUp
       expr: |-

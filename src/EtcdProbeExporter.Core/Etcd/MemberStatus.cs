@@ -7,8 +7,8 @@ namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
 /// One member's response to <c>Status</c>. It reflects the member's local state, which may be stale. Sizes are in bytes.
-/// <see cref="DbSizeQuota"/> is null before etcd 3.6, which is the first release to report it. <see cref="Leader"/> is 0 if the member has
-/// no leader.
+/// <see cref="DbSizeQuota"/> is null before etcd 3.6, and before 3.6.6 if the member uses the default quota. <see cref="Leader"/> is 0 if
+/// the member has no leader.
 /// </summary>
 internal sealed record MemberStatus
 {

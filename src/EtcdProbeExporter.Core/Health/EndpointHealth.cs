@@ -76,7 +76,7 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     /// <summary>Whether the endpoint reports corruption. Comparing the hashes of all members would show which member differs.</summary>
     public bool NeedsHashes => State == EndpointState.Corrupt;
 
-    /// <summary>Whether the member has a NOSPACE alarm and reports its quota only in its metrics, as etcd does before 3.6.</summary>
+    /// <summary>Whether the member has a NOSPACE alarm and reports its quota only in its metrics, as etcd can before 3.6.6.</summary>
     public bool NeedsQuota => State == EndpointState.NoSpace && Probes.Status is { DbSizeQuota: null };
 
     public MemberProgress? Progress { get; init; }

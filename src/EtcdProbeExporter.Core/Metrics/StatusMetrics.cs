@@ -65,7 +65,8 @@ internal static class StatusMetrics
         .Gauge(
             "etcd_probe_member_db_quota_bytes",
             "Backend quota in bytes, at which the member raises the NOSPACE alarm. "
-                + "Absent if the last status probe failed. Before etcd 3.6, it is present only while the database uses 95% of it or more.",
+                + "Absent if the last status probe failed. Before etcd 3.6, and before 3.6.6 with the default quota, "
+                + "it is present only while the database uses 95% of it or more.",
             GetQuota)
         .Info(
             "etcd_probe_member_storage_info",
@@ -93,8 +94,8 @@ internal static class StatusMetrics
             e => e.Probes.Status?.Alarms.Distinct().Select(alarm => new Sample(1, alarm.Label, EtcdId.Format(alarm.MemberId))) ?? []);
 
     /// <summary>
-    /// Before etcd 3.6, the quota alerts use etcd's own metrics, and would fire twice if this series were always present. Those metrics may
-    /// not be scraped, so it is present while the write probes are stopped, which must not go unnoticed.
+    /// If Status lacks the quota, the alerts use etcd's own metrics, and would fire twice if this series were always present. Those metrics
+    /// may not be scraped, so it is present while the write probes are stopped, which must not go unnoticed.
     /// </summary>
     private static double? GetQuota(EvaluatedEndpoint e)
     {

@@ -12,8 +12,8 @@ internal static class DatabaseQuota
     private const int MinRevisionsPerKey = 10;
 
     /// <summary>
-    /// Returns the quota in bytes, or null if it is unknown. Status includes it since etcd 3.6. On earlier releases, it comes from the
-    /// member's metrics.
+    /// Returns the quota in bytes, or null if it is unknown. Status includes it since etcd 3.6, but the default quota only since 3.6.6.
+    /// Otherwise, it comes from the member's metrics.
     /// </summary>
     public static long? Find(MemberStatus? status, MemberMetricsSummary? metrics) => status?.DbSizeQuota ?? metrics?.QuotaBytes;
 

@@ -44,7 +44,7 @@ internal sealed partial class RevisionCheck(ClusterContext cluster, WritePolicy 
     /// <summary>Measures the old revisions and reports them. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        // Only etcd reports a member ID. kine compacts on its own, and has no quota.
+        // Only etcd reports a member ID. kine has no quota to protect.
         var members = getEndpoints().Where(e => e.Member.LastId is not null && cluster.Identity.Matches(e.Status?.ClusterId)).ToList();
         var usable = members.FindAll(e => !e.IsLearner && e.FindOperation(ProbeOperation.Get)?.Last is not { Succeeded: false });
 

@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Probing;
 /// <item>The member reports an alarm: skip, except on every tenth tick. For the cluster probe, any member's alarm counts.</item>
 /// <item>The database of any member without an alarm has reached 95% of its quota: skip.</item>
 /// <item>The configured write mode is <c>commit</c>: no-op.</item>
-/// <item>The server is not etcd: conditional put. kine compacts on its own, and has no quota.</item>
+/// <item>The server is not etcd: conditional put. kine has no quota to protect.</item>
 /// <item>The value is stored only once, like that of the large value probe: put if the key is missing.</item>
 /// <item>The old revisions have not been measured yet: no-op, for at most 30 seconds after the start.</item>
 /// <item>The old revisions of the probe keys exceed a tenth of the quota, as <see cref="RevisionCheck"/> reports: no-op.</item>

@@ -53,7 +53,9 @@ internal sealed class EndpointDocument
     [Description("Bytes logically in use in the backend database file.")]
     public long? DbSizeInUseBytes => Status?.DbSizeInUse;
 
-    [Description("Backend quota in bytes, at which the member raises the NOSPACE alarm. Null before etcd 3.6.")]
+    [Description(
+        "Backend quota in bytes, at which the member raises the NOSPACE alarm. "
+        + "Null before etcd 3.6, and before 3.6.6 with the default quota.")]
     public long? DbQuotaBytes => Status?.DbSizeQuota;
 
     [Description("Storage version of the database file. Null before etcd 3.6.")]

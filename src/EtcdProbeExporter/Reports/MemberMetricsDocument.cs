@@ -64,7 +64,9 @@ internal sealed class MemberMetricsDocument
     [Description("Raft proposals committed per second.")]
     public double? WritesPerSecond => KeepFinite(_metrics.WritesPerSecond);
 
-    [Description("Requests per minute that took longer than etcd's warning limit, which is 100 ms by default.")]
+    [Description(
+        "Requests per minute that etcd counted as slow (by default, over 100 ms). "
+        + "The wait of a write for the WAL and the peers is excluded.")]
     public double? SlowRequestsPerMinute => KeepFinite(_metrics.SlowRequestsPerMinute);
 
     [Description("Number of leader changes that the member saw in the window.")]

@@ -64,7 +64,10 @@ internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragme
 
     public IReadOnlyList<PeerRoundTrip> PeerRoundTrips { get; init; } = [];
 
-    /// <summary>The requests that took longer than etcd's warning limit (<c>etcd_server_slow_apply_total</c>).</summary>
+    /// <summary>
+    /// The reads and applies that took longer than etcd's warning limit (<c>etcd_server_slow_apply_total</c>), which is 100 ms by default.
+    /// etcd counts neither streamed reads nor the time that a write waits for the WAL and the peers.
+    /// </summary>
     public double? SlowRequests { get; init; }
 
     public double? LeaderChanges { get; init; }

@@ -79,7 +79,7 @@ internal sealed record MemberMetricsSummary
     /// <summary>The raft proposals that the member saw committed per second.</summary>
     public double? WritesPerSecond { get; init; }
 
-    /// <summary>The requests per minute that took longer than etcd's warning limit, which is 100 ms by default.</summary>
+    /// <summary>The rate of <see cref="MemberMetricsSample.SlowRequests"/> per minute.</summary>
     public double? SlowRequestsPerMinute { get; init; }
 
     public SlowRequestTrend SlowRequestTrend { get; init; } = SlowRequestTrend.None;

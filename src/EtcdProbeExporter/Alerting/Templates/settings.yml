@@ -69,7 +69,7 @@ EtcdEndpointWriteStalled.in_flight:
 
 EtcdProbeSlowWrites.slow:
   edge: 100ms
-  help: Latency above which a write counts as slow, excluding network RTT. etcd itself warns about requests that take over 100ms.
+  help: Latency above which a write counts as slow, excluding network RTT.
 
 EtcdProbeSlowWrites.ticket:
   share: 5%
