@@ -28,7 +28,7 @@ public sealed class StackRoutingTests : IAsyncLifetime
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
     public async Task Documented_control_plane_installation_pages_while_alerts_of_other_workloads_fire()
     {
-        var namespaceName = Regex.Matches(Page, @"(?m)^helm install .* -n (\S+)")[^1].Groups[1].Value;
+        var namespaceName = Regex.Match(Page, @"helm install .* -n (\S+) .*kubeadm").Groups[1].Value;
         await StartAsync(Yaml.ParseDocuments(await RunHelmAsync("template", namespaceName)), route: "");
         await SendAndWaitAsync(CreateWorkloadWarning("kube-system"), CreateWorkloadWarning("monitoring"));
 

@@ -132,7 +132,7 @@ public sealed class HelmChartTests
     public void Documented_helm_install_commands_render_successfully()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/kubernetes.md")).Replace("\\\n", "", StringComparison.Ordinal);
-        var commands = Regex.Matches(page, "(?m)^helm install (.+)$").Select(m => m.Groups[1].Value).ToList();
+        var commands = Regex.Matches(page, "(?m)^ *helm install (.+)$").Select(m => m.Groups[1].Value).ToList();
 
         commands.Should().HaveCount(2).And.AllSatisfy(command =>
         {

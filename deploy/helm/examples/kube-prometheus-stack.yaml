@@ -1,0 +1,29 @@
+# Values for the kube-prometheus-stack chart. See docs/kubernetes.md.
+# Helm replaces lists. If your stack already has routes and receivers, merge these into your own values.
+
+# The exporter's chart scrapes etcd, so each member would count twice. This also removes the stack's own etcd alerts.
+kubeEtcd:
+  enabled: false
+
+alertmanager:
+  config:
+    route:
+      routes:
+        # Keep this route first. The stack groups alerts by namespace, so a page would wait up to 5 minutes behind a warning.
+        - matchers: ['alertname =~ "Etcd.+"', 'severity = "critical"']
+          receiver: pager
+          group_by: [etcd_cluster, cluster]
+          group_wait: 30s
+          group_interval: 30s
+        # The stack's default route.
+        - matchers: ['alertname = "Watchdog"']
+          receiver: "null"
+    receivers:
+      # The stack's default receiver, which discards all other alerts, including etcd's warnings.
+      - name: "null"
+      # Use this receiver only for etcd's alerts. It needs rules/etcd.tmpl. rules/alertmanager.yml has receivers for Slack and email.
+      - name: pager
+        pagerduty_configs:
+          - routing_key: YOUR-INTEGRATION-KEY # EDIT
+            description: '{{ template "etcd.title" . }}'
+            details: { firing: '{{ template "etcd.text" . }}', resolved: "" }

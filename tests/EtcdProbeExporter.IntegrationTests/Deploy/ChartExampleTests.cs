@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Deploy;
+
+/// <summary>Checks the values files of the procedure for kubeadm with kube-prometheus-stack. The stack's chart is not rendered.</summary>
+[Collection(ManifestTests.Name)]
+[Trait("Bound", "cpu")]
+public sealed class ChartExampleTests
+{
+    private static readonly string Page = Read("docs/kubernetes.md");
+    private static readonly string ExporterValues = Read("deploy/helm/examples/kubeadm.yaml");
+    private static readonly JsonNode StackValues = Yaml.ParseDocuments(Read("deploy/helm/examples/kube-prometheus-stack.yaml")).Single();
+
+    [HelmFact]
+    public void Kubeadm_values_render_a_DaemonSet_and_monitors_that_the_documented_stack_selects()
+    {
+        var release = Regex.Match(Page, @"helm upgrade --install (\S+)").Groups[1].Value;
+
+        var objects = Helm.TemplateValues(ExporterValues);
+
+        objects.Select(o => $"{o["kind"]}").Should().Contain("DaemonSet");
+        new[] { "ServiceMonitor", "ScrapeConfig", "PrometheusRule" }.Should()
+            .AllSatisfy(kind => $"{objects.Get(kind)["metadata"]!["labels"]!["release"]}".Should().Be(release));
+        ((bool?)StackValues["kubeEtcd"]!["enabled"]).Should().BeFalse("the ScrapeConfig already scrapes the members");
+    }
+
+    [ToolTheory("amtool")]
+    [InlineData("alertname=EtcdQuorumLost severity=critical", "pager")]
+    [InlineData("alertname=EtcdEndpointDown severity=warning", "null")]
+    [InlineData("alertname=KubeAPIDown severity=critical", "null")]
+    public async Task Stack_values_page_only_for_critical_etcd_alerts(string labels, string receiver) =>
+        (await FindReceiverAsync(labels)).Should().Be(receiver);
+
+    [ToolFact("amtool")]
+    public async Task Documented_test_alert_reaches_the_pager()
+    {
+        var labels = Regex.Match(Page, @"amtool alert add ((?:\w+=\w+ )+)").Groups[1].Value.Trim();
+
+        (await FindReceiverAsync(labels)).Should().Be("pager");
+    }
+
+    private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
+
+    private static async Task<string> FindReceiverAsync(string labels)
+    {
+        // Helm merges the values into the stack's defaults, which set the root receiver.
+        var config = StackValues["alertmanager"]!["config"]!.DeepClone();
+        config["route"]!["receiver"] = "null";
+        var file = Path.GetTempFileName();
+        try
+        {
+            await File.WriteAllTextAsync(file, config.ToJsonString());
+            var output = await RunningProcess.RunAsync("amtool", ["config", "routes", "test", "--config.file", file, .. labels.Split(' ')]);
+            return output.Trim();
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+}
