@@ -45,10 +45,11 @@ public sealed class StackRoutingTests : IAsyncLifetime
     }
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Route_from_the_documentation_pages_for_the_kustomization()
+    public async Task Route_from_the_example_values_pages_for_the_kustomization()
     {
         var files = Directory.GetFiles(Path.Combine(Repository.Root, "deploy/kubernetes/operator"));
-        await StartAsync([.. files.SelectMany(file => Yaml.ParseDocuments(File.ReadAllText(file)))], FindRoute(Page));
+        var values = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/helm/examples/kube-prometheus-stack.yaml"));
+        await StartAsync([.. files.SelectMany(file => Yaml.ParseDocuments(File.ReadAllText(file)))], FindRoute(values));
 
         await AssertPagesAsync();
     }
