@@ -27,9 +27,9 @@ namespace EtcdProbeExporter.Probing;
 /// This class is thread-safe.
 /// </para>
 /// <para>
-/// Reasons that apply to reads as well are not decided here: a tick that is late or finds the previous attempt running
-/// (<see cref="ProbeScheduler"/>), a learner or a server that lacks the operation (<see cref="ScheduledProbe"/>), and a server of another
-/// cluster (<see cref="ClusterIdVerifier"/>).
+/// These cases are decided elsewhere. <see cref="ProbeScheduler"/> skips a tick that is late or finds the previous attempt running.
+/// <see cref="ScheduledProbe"/> sends nothing to a learner, or to a server that lacks the operation. <see cref="ClusterIdVerifier"/> fails
+/// a write to another cluster. <see cref="Optional.LargeValueProbe"/> occasionally sends its own write in place of an endpoint's put.
 /// </para>
 /// </remarks>
 /// <param name="getMembers">Returns the members behind the endpoints that are currently probed.</param>
