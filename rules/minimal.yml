@@ -1,5 +1,6 @@
 # Alerts for one etcd-probe-exporter and the members that it probes, with 15s scrapes. Critical alerts page, and warnings open a ticket.
 # This file is written by hand. To change a rule, copy the file and edit it. "etcd-probe-exporter rules --set" does not apply to it.
+# If you change a disk threshold, also set that rule's bucket bound (after ">=") to the next of 0.032, 0.064, 0.128, ... 1.024, 2.048.
 #
 # Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
 #   - the exporter's diagnosis, first step and links in each alert

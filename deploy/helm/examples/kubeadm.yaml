@@ -7,7 +7,7 @@ etcd:
   name: prod # the etcd_cluster label, which must be unique for each etcd cluster
 
 kubePrometheusStack:
-  release: kube-prometheus-stack # the stack's Helm release name
+  release: kube-prometheus-stack # EDIT: the stack's Helm release name (helm list -A)
 
 prometheusRule:
   settings:
