@@ -81,7 +81,7 @@ groups:
             and min_over_time(etcd_server_has_leader[2m]) == 1
             and on (job, etcd_cluster) delta(etcd_server_proposals_committed_total[2m]) > 0
         for: 30s
-        labels: { severity: critical }
+        labels: { severity: critical, source: member } # promtool rejects two rules in a file with the same name and labels.
         annotations:
           summary: etcd member disk is stalled.
           description: >-
