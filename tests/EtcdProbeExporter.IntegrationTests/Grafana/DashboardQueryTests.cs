@@ -47,7 +47,10 @@ public sealed class DashboardQueryTests
             values => values.Count > 0,
             TimeSpan.FromSeconds(60),
             "Prometheus has recorded the election");
-        await frozen.ThawAsync();
+
+        // A restart makes the exporters reconnect. Without a new connection, the panel on connection setup has no data.
+        await frozen.KillAsync();
+        frozen.Start();
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again");
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync("min_over_time(etcd_probe_cluster_members_healthy[5s])"),
