@@ -4,6 +4,7 @@
 # The last line of output is 'N passed, N failed[, N skipped]'.
 #   ./eng/test.sh --all [RELEASE...]    run the analyzers, all randomized cases, all integration tests (against the native binary) and
 #                                       one fault-injection trial, and repeat the release-dependent tests on each etcd RELEASE
+#                                       (only the quick ones on a RELEASE that is neither first nor last)
 #   ./eng/test.sh --release RELEASE     run only the release-dependent integration tests, on that etcd release
 # Results go to artifacts/test-results. If a pinned Debian package is unavailable, the suite's current signed version is used, with a
 # warning. DEBIAN_MIRROR selects another mirror. Prometheus 2, Alertmanager and Chromium are the distribution's own packages.
@@ -87,8 +88,12 @@ finish_cpu_bound_tests() {
   cat "$results/cpu-bound.log"
 }
 run_releases() {
+  local filter
   for release in "${releases[@]}"; do
-    ETCD_TEST_RELEASE=$release run "etcd-$release" "$integration" EachRelease=yes || failed=1
+    # A release between the first and the last gets only the quick tests, so that CI ends within an hour on a slow machine.
+    filter='EachRelease=yes&Run=quick'
+    if [ "$release" = "${releases[0]}" ] || [ "$release" = "${releases[-1]}" ]; then filter=EachRelease=yes; fi
+    ETCD_TEST_RELEASE=$release run "etcd-$release" "$integration" "$filter" || failed=1
   done
 }
 

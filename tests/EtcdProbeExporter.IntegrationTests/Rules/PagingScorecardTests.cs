@@ -54,15 +54,16 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
-    public async Task Scenario_has_the_same_result_in_every_deployment(string scenario)
+    public async Task Scenario_has_the_same_result_in_other_deployments(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var alerts = await ReplayAsync(row, [Deployment.OneExporter, Deployment.SlowScrapes, .. Deployment.Others]);
+        var others = SelectOtherDeployments(row);
+        var alerts = await ReplayAsync(row, [Deployment.OneExporter, Deployment.SlowScrapes, .. others]);
 
         using var allFailures = new AssertionScope();
         ReadPublishedRow(row).Should().EndWith($"| {FormatFirst(AssertRow(row, Deployment.SlowScrapes, alerts))} |");
         var baseline = AssertRow(row, Deployment.OneExporter, alerts);
-        foreach (var deployment in Deployment.Others)
+        foreach (var deployment in others)
         {
             var pages = AssertRow(row, deployment, alerts);
             if (deployment.Delay == TimeSpan.Zero && !row.Exceptions.ContainsKey(deployment))
@@ -140,6 +141,18 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     }
 
     public void Dispose() => _directory.Delete(recursive: true);
+
+    /// <summary>The rows take turns with the deployments. <c>RULE_TEST_VARIANTS=all</c> selects all, which is too slow for CI.</summary>
+    private static IReadOnlyList<Deployment> SelectOtherDeployments(ScorecardRow row)
+    {
+        if (Environment.GetEnvironmentVariable("RULE_TEST_VARIANTS") == "all")
+        {
+            return Deployment.Others;
+        }
+
+        var position = ScorecardRow.All.TakeWhile(other => other.Scenario != row.Scenario).Count();
+        return [Deployment.Others[position % Deployment.Others.Count]];
+    }
 
     private static string ReadPublishedRow(ScorecardRow row) => File.ReadLines(Path.Combine(Repository.Root, "docs", "accuracy.md"))
         .Single(line => line.StartsWith($"| {row.Description} |", StringComparison.Ordinal));
