@@ -128,7 +128,6 @@ case $mode in
     start_cpu_bound_tests 'Run!=manual'
     run integration "$integration" 'Run!=manual&Bound!=cpu&Bound!=machine' || failed=1
     run_releases
-    finish_cpu_bound_tests
     run integration-exclusive "$integration" 'Run!=manual&Bound=machine' || failed=1
 
     # One trial with a repeatable result shows that the runner works. Trials with several faults measure accuracy, and can miss by chance
@@ -137,6 +136,7 @@ case $mode in
     FAULT_INJECTION_SKIP_BUILD=1 "$root/eng/fault-injection.sh" --trials 1 --seed 1 --faults 'NOSPACE alarm disarmed' \
       | tee "$trial_log" || failed=1
     summary=$(sed -nE 's/^([0-9]+) trials correct, ([0-9]+) misclassified, ([0-9]+) inconclusive$/\1 \2 \3/p' "$trial_log")
+    finish_cpu_bound_tests
     ;;
 esac
 read -r passed failure_count skipped <<<"${summary:-0 1 0}"

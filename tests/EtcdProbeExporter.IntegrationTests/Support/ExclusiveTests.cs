@@ -2,7 +2,7 @@ namespace EtcdProbeExporter.IntegrationTests.Support;
 
 /// <summary>
 /// Tests that use every CPU run sequentially after all other tests. In parallel, they would distort each other's measurements and starve
-/// the members of other tests. They also need the trait Bound=machine, so that eng/test.sh runs nothing in the background.
+/// the members of other tests. They also need the trait Bound=machine, so that eng/test.sh runs them in a step of their own.
 /// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class ExclusiveTests
