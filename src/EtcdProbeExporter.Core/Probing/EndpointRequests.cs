@@ -30,7 +30,7 @@ internal sealed class EndpointRequests
         _key = new ProbeKeyClient(cluster, writes, cluster.Keys.ForEndpoint(member.Endpoint));
     }
 
-    /// <summary>Whether a put at startup or on a new connection is allowed.</summary>
+    /// <summary>Whether a put that warms up or validates a connection is allowed.</summary>
     private bool CanPut => _writes.DecideUnscheduled(_member).Action != WriteAction.Skip;
 
     /// <summary>Returns the operations that determine an endpoint's health under this configuration.</summary>

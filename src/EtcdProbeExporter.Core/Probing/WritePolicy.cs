@@ -78,7 +78,10 @@ internal sealed class WritePolicy(ClusterContext cluster, Func<IEnumerable<Membe
     /// <summary>Decides the scheduled write of the cluster probe, which can go through any member.</summary>
     public WriteDecision DecideForCluster(Tick tick) => Decide(GetLimits(IsAlarmRetry(tick)).FirstOrDefault(limit => limit is not null));
 
-    /// <summary>Decides a write at startup or on a new connection. All of these are skipped during an alarm.</summary>
+    /// <summary>
+    /// Decides the puts with which <see cref="EndpointRequests"/> warms up and validates a probe connection. All of these are skipped
+    /// during an alarm.
+    /// </summary>
     public WriteDecision DecideUnscheduled(MemberTracker member) => Decide(FindEndpointLimit(member, isAlarmRetry: false));
 
     /// <summary>Chooses the request for a write that was not skipped. Alarms and quotas are not checked again.</summary>

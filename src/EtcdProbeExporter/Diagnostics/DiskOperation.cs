@@ -3,21 +3,38 @@ using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>One of the two disk operations that etcd measures.</summary>
+/// <summary>
+/// One of the two disk operations that etcd measures. It can be slow in three senses: <see cref="IsAboveThreshold"/> makes a member a
+/// candidate, <see cref="IsStillSlow"/> shows that the problem has not ended, and <see cref="IsSlowOnAverage"/> tells a slow disk from a
+/// process that pauses.
+/// </summary>
+/// <param name="InWindow">Selects the operations of about the last minute.</param>
+/// <param name="Recent">Selects the operations of the last few seconds.</param>
 internal sealed record DiskOperation(
     string Name,
     LatencyThreshold Threshold,
     Func<MemberMetricsSummary, LatencyHistogram?> InWindow,
     Func<MemberMetricsSummary, LatencyHistogram?> Recent)
 {
+    /// <summary>Returns whether the p99 is above the warning threshold.</summary>
+    public bool IsAboveThreshold(MemberMetricsSummary metrics) => Threshold.Evaluate(GetSlower(metrics)) is not null;
+
+    /// <summary>Returns whether the p99 of the last few seconds is above the warning threshold.</summary>
+    public bool IsStillSlow(MemberMetricsSummary metrics) => EvaluateRecent(metrics) is not null;
+
+    /// <summary>Returns whether even the mean is above the warning threshold.</summary>
+    public bool IsSlowOnAverage(MemberMetricsSummary metrics) =>
+        InWindow(metrics)?.Mean >= Threshold.Warning || Recent(metrics)?.Mean >= Threshold.Warning;
+
     /// <summary>Returns the severity of the last few seconds, or null if they were fast or had a single outlier.</summary>
     public Severity? EvaluateRecent(MemberMetricsSummary metrics) => Threshold.EvaluateSustained(Recent(metrics));
 
+    /// <summary>Returns the severity of the window or of the last few seconds, whichever is higher.</summary>
+    public Severity? GetSeverity(MemberMetricsSummary metrics) =>
+        new[] { Threshold.EvaluateSustained(InWindow(metrics)), EvaluateRecent(metrics) }.MostSevere();
+
     /// <summary>Returns the p99 that a finding quotes, or zero if no operation completed.</summary>
     public TimeSpan GetP99(MemberMetricsSummary metrics) => GetSlower(metrics)?.P99 ?? TimeSpan.Zero;
-
-    public bool IsSlowOnAverage(MemberMetricsSummary metrics) =>
-        InWindow(metrics)?.Mean >= Threshold.Warning || Recent(metrics)?.Mean >= Threshold.Warning;
 
     /// <summary>
     /// Returns the operations of the window or of the last few seconds, whichever are slower. On a busy member, the few operations that a

@@ -69,9 +69,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             return readOnlyStep.WithText(DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_]), state);
         }
 
-        // The most specific text wins: the finding's own, then one built from the figures for an unknown cause, then that of the cause.
-        var template = finding.StepTemplate ?? UndeterminedStep.Find(finding, state, largestChange) ?? cause.StepTemplate;
-        return step.WithText(template, state) with { Runbook = cause.StepRunbook };
+        return step.WithText(SelectTemplate(finding, state, largestChange), state) with { Runbook = cause.StepRunbook };
     }
 
     /// <summary>
@@ -94,6 +92,22 @@ internal sealed record FirstStep(Cause Cause, string Text)
         }
 
         return endpoint.Address.Name ?? endpoint.Address.Host;
+    }
+
+    /// <summary>
+    /// Every cause has a step in <c>first_steps</c>, which the runbook also shows. That text must hold without any measurements, so the
+    /// diagnosis prefers a step that uses them.
+    /// </summary>
+    private static string SelectTemplate(Finding finding, ClusterState state, Signal? largestChange)
+    {
+        // The check that found the cause wrote this one, as SlowDiskStep does for a slow disk.
+        if (finding.StepTemplate is { } fromEvidence)
+        {
+            return fromEvidence;
+        }
+
+        // Without a determined cause, the measurements can still say where to start.
+        return UndeterminedStep.Find(finding, state, largestChange) ?? finding.Cause!.StepTemplate;
     }
 
     /// <summary>Returns this step with the template as its text, and the placeholders filled in.</summary>

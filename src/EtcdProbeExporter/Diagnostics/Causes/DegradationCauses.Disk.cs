@@ -58,7 +58,7 @@ internal static partial class DegradationCauses
             {
                 // These are metric labels, and the search for slow fsyncs takes over whenever several stall in a row.
                 Headline = DescribeSlowDisks(window.Thresholds.WalFsync, stalling, IsEverywhere(stalling, window)),
-                StepTemplate = GetSlowDiskStep(suspect, window),
+                StepTemplate = SlowDiskStep.Find(suspect, window),
             }
             select new DegradationEvidence(described, 2 * GetLongest(suspect)) { ShowsImpact = true };
 
@@ -73,21 +73,12 @@ internal static partial class DegradationCauses
     private static IEnumerable<DegradationEvidence> FindSlowDisks(
         ClusterWindow window, Cause cause, DiskOperation operation, Func<MemberMetricsSummary, bool> pointsToDisk)
     {
-        var slow = window.Members
-            .Where(member => IsSlow(member, operation) && !MayBeCpuDelay(operation.GetP99(member.Metrics), member, window)).ToList();
-
-        // A process that pauses also reports some slow operations. It is not grouped with a member whose disk is slow throughout.
-        var slowThroughout = slow.FindAll(member => operation.IsSlowOnAverage(member.Metrics));
-        if (slowThroughout.Count > 0)
-        {
-            slow = slowThroughout;
-        }
-
-        var ongoing = slow.FindAll(member => operation.EvaluateRecent(member.Metrics) is not null && pointsToDisk(member.Metrics));
+        var slow = FindMembersAboveThreshold(window, operation);
+        var stillSlow = slow.FindAll(member => operation.IsStillSlow(member.Metrics) && pointsToDisk(member.Metrics));
         var isEverywhere = IsEverywhere(slow, window);
         var fsync = window.Thresholds.WalFsync;
         var commit = window.Thresholds.BackendCommit;
-        foreach (var suspect in window.SelectSuspects(ongoing, member => operation.GetP99(member.Metrics).TotalSeconds))
+        foreach (var suspect in window.SelectSuspects(stillSlow, member => operation.GetP99(member.Metrics).TotalSeconds))
         {
             var latencies = slow.OrderBy(member => member != suspect).Select(m => $"{m.Name} {Format(operation.GetP99(m.Metrics))}");
             var summary = $"{operation.Name} is slow{(isEverywhere ? " on all members" : "")}: {JoinFirst([.. latencies])} "
@@ -95,15 +86,16 @@ internal static partial class DegradationCauses
             var evidence = JoinEvidence(
                 $"p99 over up to {FormatDuration(suspect.Metrics.Window)}",
                 suspect.Metrics.HasSentSnapshot ? $"{suspect.Name} sent a snapshot in that time" : "");
+
+            // The finding also stands for the commit alert, so it is as severe as that alert would be.
+            var severities = stillSlow.SelectMany(m => new[] { operation.GetSeverity(m.Metrics), commit.GetSeverity(m.Metrics) });
             var finding = CreateFinding(cause, suspect, slow, summary, evidence) with
             {
                 Headline = DescribeSlowDisks(operation, slow, isEverywhere),
-
-                // The finding also stands for the commit alert, so it is as severe as that alert would be.
-                Level = ongoing.SelectMany(member => new[] { GetLevel(member, operation), GetLevel(member, commit) }).MostSevere()!.Value,
-                StepTemplate = cause.IsDegradation ? GetSlowDiskStep(suspect, window) : null,
+                Level = severities.MostSevere()!.Value,
+                StepTemplate = cause.IsDegradation ? SlowDiskStep.Find(suspect, window) : null,
             };
-            var latency = ongoing.Max(member => fsync.GetP99(member.Metrics).AtLeast(commit.GetP99(member.Metrics)));
+            var latency = stillSlow.Max(member => fsync.GetP99(member.Metrics).AtLeast(commit.GetP99(member.Metrics)));
             yield return new DegradationEvidence(AddClientWork(finding, window, IsWriteVolume), latency)
             {
                 // The raft loop waits for the WAL, but not for the backend (etcd server/etcdserver/raft.go).
@@ -112,6 +104,19 @@ internal static partial class DegradationCauses
                 CoveredAlerts = [SlowCommits.Alert],
             };
         }
+    }
+
+    /// <summary>Returns the members on which the operation is above the warning threshold, unless a lack of CPU may explain that.</summary>
+    private static List<MemberWindow> FindMembersAboveThreshold(ClusterWindow window, DiskOperation operation)
+    {
+        var aboveThreshold = window.Members
+            .Where(member => operation.IsAboveThreshold(member.Metrics))
+            .Where(member => !MayBeCpuDelay(operation.GetP99(member.Metrics), member, window))
+            .ToList();
+
+        // A process that pauses also reports some slow operations. It is not grouped with a member whose disk is slow on average.
+        var slowOnAverage = aboveThreshold.FindAll(member => operation.IsSlowOnAverage(member.Metrics));
+        return slowOnAverage.Count > 0 ? slowOnAverage : aboveThreshold;
     }
 
     private static bool IsEverywhere(List<MemberWindow> members, ClusterWindow window) =>
@@ -126,50 +131,13 @@ internal static partial class DegradationCauses
         return $"{char.ToUpperInvariant(operation.Name[0])}{operation.Name[1..]} is slow on {members}{slowest}";
     }
 
-    /// <summary>
-    /// Decides whether a leadership transfer would help. Returns null if that is unknown, and the step leaves it to the reader.
-    /// </summary>
-    private static string? GetSlowDiskStep(MemberWindow suspect, ClusterWindow window)
-    {
-        const string ReduceLoad = "Reduce other I/O on the disk of node {node}.";
-        var fsync = window.Thresholds.WalFsync;
-        var commit = window.Thresholds.BackendCommit;
-        if (!fsync.IsSlowOnAverage(suspect.Metrics) && !suspect.Metrics.HasLongFsync && GetLevel(suspect, fsync) == Severity.Warning)
-        {
-            return "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
-                + "Only some of its fsyncs are slow, which a process that pauses also reports.";
-        }
-
-        if (window.Leader != suspect)
-        {
-            return window.Leader is null ? null : ReduceLoad;
-        }
-
-        var voters = window.Members.Where(member => member.Endpoint.Probes.Status is { IsLearner: false }).ToList();
-        var slow = voters.FindAll(member => IsSlow(member, fsync) || IsSlow(member, commit) || member.Metrics.HasRecurringLongFsyncs);
-        if (voters.Except(slow).Any(member => member is { Endpoint.Traits.IsUsable: true, Metrics.WalFsync.Count: > 0 }))
-        {
-            return ReduceLoad
-                + " Member {member} is the leader, so transfer leadership to a member with a fast disk (etcdctl move-leader).";
-        }
-
-        return slow.Count == window.State.View.Voters?.Count ? ReduceLoad : null;
-    }
-
     private static bool HasCriticalFsyncs(ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
-        return window.Members.Any(member => fsync.EvaluateRecent(member.Metrics) is not null
-            && GetLevel(member, fsync) == Severity.Critical
+        return window.Members.Any(member => fsync.IsStillSlow(member.Metrics)
+            && fsync.GetSeverity(member.Metrics) == Severity.Critical
             && !MayBeCpuDelay(fsync.GetP99(member.Metrics), member, window));
     }
-
-    private static bool IsSlow(MemberWindow member, DiskOperation operation) =>
-        operation.Threshold.Evaluate(operation.GetSlower(member.Metrics)) is not null;
-
-    private static Severity? GetLevel(MemberWindow member, DiskOperation operation) =>
-        new[] { operation.Threshold.EvaluateSustained(operation.InWindow(member.Metrics)), operation.EvaluateRecent(member.Metrics) }
-            .MostSevere();
 
     /// <summary>
     /// Whether fsyncs complete, the latest fsyncs and commits are far faster than the delay, and none in the window was about as long.

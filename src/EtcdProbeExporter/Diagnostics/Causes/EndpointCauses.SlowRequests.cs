@@ -4,7 +4,7 @@ using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-// Causes for an endpoint that serves requests, but slowly.
+// Causes that only state that requests through an endpoint are slow. DegradationCauses finds the slow disk, CPU or network behind them.
 internal static partial class EndpointCauses
 {
     private const int RecoveryTicks = 3;
