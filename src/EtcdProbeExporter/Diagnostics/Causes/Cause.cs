@@ -8,6 +8,21 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. A property belongs here only if several causes set
 /// it. Code that treats one or two causes specially, such as <see cref="Ranking"/>, compares with those causes instead.
 /// </summary>
+/// <remarks>
+/// A new cause needs these edits. <c>CauseDefinitionTests</c> fails if a cause is not listed, or if its step does not match its action.
+/// <list type="number">
+/// <item>
+/// Define it in <see cref="EndpointCauses"/>, <see cref="ClusterCauses"/> or <see cref="DegradationCauses"/>, and add it to the list in
+/// that class. <see cref="LatentCauses"/> has no list.
+/// </item>
+/// <item>
+/// Detect it. An endpoint cause with a <see cref="State"/> needs only its <see cref="Condition"/>, and a degradation needs a search. Any
+/// other cause needs a finding in <see cref="EndpointFindings"/> or <see cref="ClusterFindings"/>.
+/// </item>
+/// <item>Add its step to <c>first_steps</c> of its alert in <c>Alerting/Templates</c>, unless the <c>otherwise</c> step fits.</item>
+/// <item>Run <c>eng/generate.sh</c>, which updates the generated rules and <c>docs/causes.md</c>.</item>
+/// </list>
+/// </remarks>
 /// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first_steps</c>.</param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
 /// <param name="Action">The action of the first step.</param>

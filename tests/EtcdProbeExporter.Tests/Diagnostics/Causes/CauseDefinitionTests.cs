@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
@@ -27,6 +28,23 @@ public sealed class CauseDefinitionTests
     internal static IEnumerable<Cause> Latent => typeof(LatentCauses).GetFields().Select(cause => (Cause)cause.GetValue(null)!);
 
     internal static IEnumerable<Cause> Definitions => [.. EndpointCauses.All, .. ClusterCauses.All, .. DegradationCauses.All, .. Latent];
+
+    /// <summary>A cause that is not listed is missing from docs/causes.md, and an endpoint cause is also never selected.</summary>
+    [Theory]
+    [InlineData(typeof(EndpointCauses))]
+    [InlineData(typeof(ClusterCauses))]
+    [InlineData(typeof(DegradationCauses))]
+    public void Every_defined_cause_is_listed(Type causes)
+    {
+        var fields = causes.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(field => field.FieldType == typeof(Cause))
+            .ToList();
+
+        var unlisted = fields.Where(field => !Definitions.Contains((Cause)field.GetValue(null)!)).Select(field => field.Name);
+
+        fields.Should().NotBeEmpty();
+        unlisted.Should().BeEmpty();
+    }
 
     [Fact]
     public void Slow_member_comes_before_a_standing_warning()
