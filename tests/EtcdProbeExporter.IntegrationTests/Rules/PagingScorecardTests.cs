@@ -18,7 +18,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
-    private const string PreviousRelease = "15a70532";
+    private const string PreviousRelease = "f4a12430";
 
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
@@ -129,8 +129,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         var alerts = await RecordingReplay.RunAsync(
             Deployment.OneExporter.SelectSeries(recording), recording.Duration, RecordingReplay.GetFullRules(_directory.FullName));
 
-        // Those rules have no page for an exporter that is down.
-        if (row.Page is null or { Alert: "EtcdClusterNotMonitored" })
+        if (row.Page is null)
         {
             alerts.Should().NotContain(alert => alert.Pages);
         }
