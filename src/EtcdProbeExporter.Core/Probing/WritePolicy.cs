@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Probing;
 /// Decides whether a write probe sends a put, a no-op or nothing, so that the probes never fill etcd's database. The first case that
 /// applies wins (see <see cref="Decide"/>):
 /// <list type="number">
-/// <item>The configured write mode is <c>none</c>: skip.</item>
+/// <item>The configured write mode is <c>none</c>: skip. No put is scheduled then, so no tick counts as skipped.</item>
 /// <item>The member reports an alarm: skip, except on every tenth tick. For the cluster probe, any member's alarm counts.</item>
 /// <item>The database of any member without an alarm has reached 95% of its quota: skip.</item>
 /// <item>The configured write mode is <c>commit</c>: no-op.</item>
@@ -28,8 +28,8 @@ namespace EtcdProbeExporter.Probing;
 /// </para>
 /// <para>
 /// These cases are decided elsewhere. <see cref="ProbeScheduler"/> skips a tick that is late or finds the previous attempt running.
-/// <see cref="ScheduledProbe"/> sends nothing to a learner, or to a server that lacks the operation. <see cref="ClusterIdVerifier"/> fails
-/// a write to another cluster. <see cref="Optional.LargeValueProbe"/> occasionally sends its own write in place of an endpoint's put.
+/// <see cref="EndpointContext.ShouldProbe"/> excludes a learner, and a server that lacks the operation. <see cref="ClusterIdVerifier"/>
+/// fails a write to another cluster. <see cref="Optional.LargeValueProbe"/> occasionally sends its own write in place of an endpoint's put.
 /// </para>
 /// </remarks>
 /// <param name="getMembers">Returns the members behind the endpoints that are currently probed.</param>

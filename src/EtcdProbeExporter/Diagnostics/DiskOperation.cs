@@ -8,6 +8,7 @@ namespace EtcdProbeExporter.Diagnostics;
 /// candidate, <see cref="IsStillSlow"/> shows that the problem has not ended, and <see cref="IsSlowOnAverage"/> tells a slow disk from a
 /// process that pauses.
 /// </summary>
+/// <param name="Threshold">The thresholds of its alert, from <c>Alerting/Templates/settings.yml</c>.</param>
 /// <param name="InWindow">Selects the operations of about the last minute.</param>
 /// <param name="Recent">Selects the operations of the last few seconds.</param>
 internal sealed record DiskOperation(

@@ -45,7 +45,7 @@ internal static class ExplainedAlerts
     private static IEnumerable<Alert> GetAlerts(Finding finding) =>
     [
         finding.Cause!.Alert,
-        .. finding.Cause.AlsoExplains,
+        .. finding.Cause.OtherAlerts,
         .. finding.Cause.StopsWrites || finding.Impact == Impact.AllWrites ? AlertCatalog.BudgetAlerts : [],
     ];
 

@@ -5,8 +5,8 @@ using EtcdProbeExporter.Etcd.Sampling;
 namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
-/// The thresholds of the alerts. Findings and highlighted table cells use them too, so that the status page agrees with the alerts. Limits
-/// that no alert has are in <see cref="LatencyLimits"/>.
+/// The thresholds of the alerts, whose default values are in <c>Alerting/Templates/settings.yml</c>. Findings and highlighted table cells
+/// use them too, so that the status page agrees with the alerts. Limits that no alert has are in <see cref="LatencyLimits"/>.
 /// </summary>
 /// <param name="overrides">The rule settings that differ from their defaults, by key.</param>
 internal sealed class Thresholds(IReadOnlyDictionary<string, double> overrides)

@@ -13,17 +13,22 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <list type="number">
 /// <item>
 /// Define it in <see cref="EndpointCauses"/>, <see cref="ClusterCauses"/> or <see cref="DegradationCauses"/>, and add it to the list in
-/// that class. <see cref="LatentCauses"/> has no list.
+/// that class. <see cref="LatentCauses"/> has no list. Set <see cref="Symptom"/> if a slow resource can produce the cause. An alert that no
+/// cause uses yet needs a field in <see cref="AlertCatalog"/>.
 /// </item>
 /// <item>
-/// Detect it. An endpoint cause with a <see cref="State"/> needs only its <see cref="Condition"/>, and a degradation needs a search. Any
-/// other cause needs a finding in <see cref="EndpointFindings"/> or <see cref="ClusterFindings"/>.
+/// Detect it. An endpoint cause with a <see cref="State"/> needs only its <see cref="Condition"/>, and a degradation needs a search, which
+/// runs only while <c>DegradationTracker.MayBeDegraded</c> holds. Any other cause needs a finding in <see cref="EndpointFindings"/> or
+/// <see cref="ClusterFindings"/>.
 /// </item>
 /// <item>Add its step to <c>first_steps</c> of its alert in <c>Alerting/Templates</c>, unless the <c>otherwise</c> step fits.</item>
 /// <item>Run <c>eng/generate.sh</c>, which updates the generated rules and <c>docs/causes.md</c>.</item>
 /// </list>
 /// </remarks>
-/// <param name="Name">The public name. It is a metric label value, and it selects the step in <c>first_steps</c>.</param>
+/// <param name="Name">
+/// The public name, which is a metric label value and therefore never changes. If the alert's <c>first_steps</c> has an entry with this
+/// name, that is the step. Many causes, such as <c>slow_disk</c>, have none and use the <c>otherwise</c> entry.
+/// </param>
 /// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
 /// <param name="Action">The action of the first step.</param>
 /// <param name="Target">The target of the action.</param>
@@ -42,15 +47,11 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>How well the cause explains other faults.</summary>
     public Specificity Specificity { get; init; }
 
-    /// <summary>How a degradation can lead to this cause.</summary>
-    public SymptomKind Symptom
-    {
-        get => field == SymptomKind.None && Specificity == Specificity.Consequence ? SymptomKind.Failure : field;
-        init;
-    }
+    /// <summary>How a degradation can lead to this cause. <see cref="Degradation.Attribution"/> decides whether it did.</summary>
+    public SymptomKind Symptom { get; init; }
 
-    /// <summary>The alerts, other than <see cref="Alert"/>, that the cause explains. They give its step instead of their own.</summary>
-    public IReadOnlyList<Alert> AlsoExplains { get; init; } = [];
+    /// <summary>The alerts, other than <see cref="Alert"/>, that give the step of this cause instead of their own.</summary>
+    public IReadOnlyList<Alert> OtherAlerts { get; init; } = [];
 
     /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
     public bool StopsWrites { get; init; }

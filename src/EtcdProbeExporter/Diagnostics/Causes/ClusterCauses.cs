@@ -10,6 +10,7 @@ internal static class ClusterCauses
         PresentTense = "has lost quorum",
         PastTense = "lost quorum",
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
         StopsWrites = true,
     };
 
@@ -18,6 +19,7 @@ internal static class ClusterCauses
         PresentTense = "has no leader",
         PastTense = "had no leader",
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
         StopsWrites = true,
         StartsMember = true,
     };
@@ -28,6 +30,7 @@ internal static class ClusterCauses
         PastTense = "did not accept writes",
         StepAssumesPeers = true,
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
         StopsWrites = true,
     };
 
@@ -37,6 +40,7 @@ internal static class ClusterCauses
         PastTense = "did not serve reads",
         StepAssumesPeers = true,
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause ExporterMisconfigured =
@@ -46,6 +50,7 @@ internal static class ClusterCauses
             PresentTense = "is not fully monitored because of the exporter's own user or configuration",
             PastTense = "was not fully monitored because of the exporter's own user or configuration",
             Specificity = Specificity.Consequence,
+            Symptom = SymptomKind.Failure,
             Kind = CauseKind.ExporterSide,
         };
 
@@ -54,6 +59,7 @@ internal static class ClusterCauses
         PresentTense = "cannot tolerate another member failure",
         PastTense = "could not tolerate another member failure",
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause ApplyStalled = new("nothing_applied", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)

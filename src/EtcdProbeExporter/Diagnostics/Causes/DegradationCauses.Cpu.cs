@@ -16,7 +16,7 @@ internal static partial class DegradationCauses
         PastTense = "lacked CPU or memory",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
-        AlsoExplains = AlertCatalog.DiskLatencyAlerts,
+        OtherAlerts = AlertCatalog.DiskLatencyAlerts,
     };
 
     private static IEnumerable<DegradationEvidence> FindCpuStarvation(ClusterWindow window)

@@ -6,7 +6,7 @@ using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-// A disk that completes its writes, but slowly.
+// Finds a disk that completes its writes, but slowly. Attribution decides which other findings are its consequences.
 internal static partial class DegradationCauses
 {
     public static readonly Cause SlowFsyncs =
@@ -18,7 +18,7 @@ internal static partial class DegradationCauses
             PastTense = "had a slow disk",
             Specificity = Specificity.Vague,
             Kind = CauseKind.Degradation,
-            AlsoExplains = AlertCatalog.DiskAlerts,
+            OtherAlerts = AlertCatalog.DiskAlerts,
         };
 
     public static readonly Cause SlowCommits = SlowFsyncs with { Alert = AlertCatalog.BackendCommitSlowTicket };

@@ -21,7 +21,7 @@ internal static partial class DegradationCauses
         PastTense = "was overloaded by clients",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
-        AlsoExplains = AlertCatalog.DiskLatencyAlerts,
+        OtherAlerts = AlertCatalog.DiskLatencyAlerts,
     };
 
     /// <summary>

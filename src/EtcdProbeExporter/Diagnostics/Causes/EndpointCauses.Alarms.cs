@@ -35,6 +35,7 @@ internal static partial class EndpointCauses
         PastTense = "reported an alarm that was then disarmed",
         State = EndpointState.NoSpace,
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
         Condition = WasAlarmDisarmed,
         FormatEvidence = EndpointFindings.DescribeFailures,
     };
@@ -107,7 +108,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Corrupt,
             StopsWrites = true,
             Kind = CauseKind.Data,
-            AlsoExplains = [AlertCatalog.ConsistencyViolation],
+            OtherAlerts = [AlertCatalog.ConsistencyViolation],
             Condition = HasHashMismatch,
             StepRunbook = Cause.StartupRunbook,
         };

@@ -21,6 +21,7 @@ internal static partial class EndpointCauses
         PresentTense = "is not renewing leases while the leader is stalled",
         PastTense = "did not renew leases while the leader was stalled",
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
     };
 
     public static readonly Cause LeaseExpiredEarly = new("ended_early", AlertCatalog.LeaseFailingTicket, RemediationAction.Investigate)
@@ -50,6 +51,6 @@ internal static partial class EndpointCauses
     {
         PresentTense = "is delaying watch events",
         PastTense = "delayed watch events",
-        Symptom = SymptomKind.Stall,
+        Symptom = SymptomKind.InternalStall,
     };
 }

@@ -36,7 +36,7 @@ internal static partial class EndpointCauses
         State = EndpointState.Foreign,
         Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
         Kind = CauseKind.Data,
-        AlsoExplains = [AlertCatalog.SplitBrainPage],
+        OtherAlerts = [AlertCatalog.SplitBrainPage],
     };
 
     public static readonly Cause ForeignCluster =
@@ -47,7 +47,7 @@ internal static partial class EndpointCauses
             PastTense = "belonged to another cluster",
             State = EndpointState.Foreign,
             Kind = CauseKind.Data,
-            AlsoExplains = [AlertCatalog.SplitBrainPage],
+            OtherAlerts = [AlertCatalog.SplitBrainPage],
         };
 
     public static readonly Cause Rejoining = new("rejoins", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
@@ -119,6 +119,7 @@ internal static partial class EndpointCauses
         PastTense = "had no leader",
         State = EndpointState.NoLeader,
         Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
         StopsWrites = true,
         StartsMember = true,
     };
@@ -130,6 +131,7 @@ internal static partial class EndpointCauses
             PresentTense = "is a stale leader",
             PastTense = "was a stale leader",
             Specificity = Specificity.Consequence,
+            Symptom = SymptomKind.Failure,
         };
 
     private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.NeverStarted

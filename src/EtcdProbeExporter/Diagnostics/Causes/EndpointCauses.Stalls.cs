@@ -20,7 +20,7 @@ internal static partial class EndpointCauses
         StallLocations = [StallLocation.Wal, StallLocation.Undetermined],
         Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true }
             && (endpoint.Probes.LoginFailure is null || endpoint.Stall == StallLocation.Wal), // Otherwise, there may be no entries.
-        Symptom = SymptomKind.Stall,
+        Symptom = SymptomKind.InternalStall,
     };
 
     public static readonly Cause DiskStalled =
@@ -30,7 +30,7 @@ internal static partial class EndpointCauses
             PresentTense = "cannot write its WAL to disk",
             PastTense = "could not write its WAL to disk",
             ShortText = "disk stalled",
-            AlsoExplains = AlertCatalog.DiskAlerts,
+            OtherAlerts = AlertCatalog.DiskAlerts,
             State = EndpointState.WriteStalled,
             StallLocations = [StallLocation.Wal, StallLocation.Disk],
             Condition = static (endpoint, _) => endpoint.Stall == StallLocation.Disk || IsWalWriteBlocked(endpoint.Probes),
@@ -54,7 +54,7 @@ internal static partial class EndpointCauses
         ShortText = "backend blocked",
         State = EndpointState.WriteStalled,
         StallLocations = [StallLocation.Backend, StallLocation.Database, StallLocation.Disk],
-        Symptom = SymptomKind.Stall,
+        Symptom = SymptomKind.InternalStall,
     };
 
     // Without the member's metrics, a stopped raft index looks the same whether the disk is stalled or no entries arrive.
@@ -74,7 +74,7 @@ internal static partial class EndpointCauses
         PresentTense = "persists entries but does not apply them",
         PastTense = "persisted entries but did not apply them",
         State = EndpointState.ApplyStalled,
-        Symptom = SymptomKind.Stall,
+        Symptom = SymptomKind.InternalStall,
     };
 
     public static readonly Cause Defragmenting = new("defragmenting", AlertCatalog.EndpointDown, RemediationAction.Wait)

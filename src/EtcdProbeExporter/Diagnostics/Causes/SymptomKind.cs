@@ -9,11 +9,11 @@ internal enum SymptomKind
     /// <summary>Requests are slow.</summary>
     Slowness,
 
-    /// <summary>Requests fail, or the leader is lost. A degraded leader can cause that on every member.</summary>
+    /// <summary>Requests fail or time out, or the leader is lost. A degraded leader can cause that on every member.</summary>
     Failure,
 
-    /// <summary>A stall inside a member, which only that member's own lack of a resource explains.</summary>
-    Stall,
+    /// <summary>A stall that is located inside a member, such as in its backend. Only that member's own resources explain it.</summary>
+    InternalStall,
 
     /// <summary>A blocked WAL. A very slow disk looks hung between two fsyncs.</summary>
     BlockedWal,

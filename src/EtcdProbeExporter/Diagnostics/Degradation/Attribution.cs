@@ -6,18 +6,19 @@ using EtcdProbeExporter.Health;
 namespace EtcdProbeExporter.Diagnostics.Degradation;
 
 /// <summary>
-/// Decides which findings are consequences of a degradation. Every other finding remains a problem of its own. A consequence passes three
+/// Decides which findings are consequences of a degradation. Every other finding remains a problem of its own. A consequence passes four
 /// tests:
 /// <list type="number">
 /// <item>Order: the degradation began first.</item>
 /// <item>Path: the affected requests wait for a degraded member.</item>
 /// <item>Size: the measured latency is large enough for the delay. A failed request was delayed by the whole probe timeout.</item>
+/// <item>Progress: if a failure lasts, the evidence is still current and the degraded member still writes to its disk.</item>
 /// </list>
 /// </summary>
 /// <example>
-/// Fsyncs of 600 ms explain a delay of up to 9.6s, which covers the default timeout of 5s. On a follower, they explain that member's slow
-/// and failed requests, and its stalls while its disk makes progress. On the leader, they also explain the other members' slow and failed
-/// requests, but not their stalls. Fsyncs of 200 ms explain only slow requests.
+/// Fsyncs of 600 ms explain a delay of up to 9.6s, which covers the default timeout of 5s. They explain the member's own slow and failed
+/// requests, and a stall in its WAL or backend. If it is the leader or the quorum needs it, they also explain the other members' slow and
+/// failed requests. Fsyncs of 200 ms explain only slow requests.
 /// </example>
 /// <param name="Window">The window of the evaluation, which may be later than the one in which the evidence was found.</param>
 internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow Window)
@@ -110,7 +111,7 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
         {
             SymptomKind.Slowness => Window.FindMember(endpoint.Label) is { } member && ExplainsSlowRequests(member),
             SymptomKind.Failure => ExplainsFailedRequests(endpoint, isBrief),
-            SymptomKind.Stall => CanStall(endpoint) && (isBrief || IsStillCommitting(endpoint)),
+            SymptomKind.InternalStall => CanStall(endpoint) && (isBrief || IsStillCommitting(endpoint)),
             SymptomKind.BlockedWal => CanStall(endpoint) && (isBrief || !IsStale) && GetDisk(endpoint).AreFsyncsCompleting,
             SymptomKind.BriefOutage => CanStall(endpoint) && isBrief,
             _ => false,
@@ -151,7 +152,7 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
         return isOnPath && IsLargeEnough(Window.Timeout);
     }
 
-    /// <summary>A stall is inside a member, so only a resource of that member explains it.</summary>
+    /// <summary>Only a resource of the member itself explains a stall inside it.</summary>
     private bool CanStall(EndpointHealth endpoint) =>
         Evidence.HasKnownCause && Evidence.Affects(endpoint.Label) && CanFailRequests(endpoint);
 
