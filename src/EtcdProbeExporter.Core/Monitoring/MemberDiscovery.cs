@@ -192,8 +192,7 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     /// one of the members that appear to have no endpoint, so adding an endpoint for that member would create a duplicate.
     /// </summary>
     private static bool IsUnidentified(EndpointSnapshot endpoint, MemberAddresses addresses) =>
-        endpoint is { Source: EndpointSource.Configured, LastMemberId: null, Kind: not EndpointKind.Gateway }
-        && !addresses.IsAdvertised(endpoint);
+        endpoint is { Source: EndpointSource.Configured, HasResponded: false } && !addresses.IsAdvertised(endpoint);
 
     /// <summary>Returns whether a configured endpoint points to the same member as a discovered one.</summary>
     private static bool IsDuplicate(EndpointSnapshot discovered, MemberAddresses addresses, IReadOnlyList<EndpointSnapshot> probed) =>

@@ -250,6 +250,15 @@ public sealed class MemberDiscoveryTests
             .Equal("m1:2379", "m2:2379", "m3:2379");
     }
 
+    [Fact]
+    public void Responding_proxy_is_not_taken_for_a_member_that_is_down_at_startup()
+    {
+        _probed[0] = WithRead(_probed[0], failure: null);
+        _probed.Add(Probed("http://proxy:2379", EndpointSource.Configured) with { Kind = EndpointKind.Proxy });
+
+        Update(CreateDiscovery(), Advertise("http://mN:2379"), "m2").Added.Select(a => a.Label).Should().Equal("m2:2379", "m3:2379");
+    }
+
     [Theory]
     [InlineData("m2,m3", 2)]
     [InlineData("m1,m2,m3", 0)]
