@@ -47,7 +47,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
         }
 
         var endpoint = state.FindEndpoint(finding.Endpoint);
-        if (cause.Target == RemediationTarget.Configuration && endpoint?.Probes.Source == EndpointSource.Discovered)
+        var correctsAddress = cause is { IsExporterSide: true, Target: RemediationTarget.Configuration };
+        if (correctsAddress && endpoint?.Probes.Source == EndpointSource.Discovered)
         {
             // The address is not in the configuration, so there is nothing to correct there.
             cause = cause with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };

@@ -36,6 +36,22 @@ public sealed class AdvertisedNameTests
         steps.Steps.Should().NotContain(step => step.Mentions("configuration"));
     }
 
+    /// <summary>As for a replacement member that is missing from the hosts file of the monitoring host.</summary>
+    [RootFact]
+    public async Task Running_member_whose_name_has_never_resolved_is_not_to_be_started()
+    {
+        await using var etcd = await StartClusterAsync();
+        var hosts = await WriteHostsAsync(etcd, etcd.Members.Skip(1));
+        var endpoints = string.Join(',', etcd.Members.Select(GetEndpoint));
+
+        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", endpoints, .. Timing], hostsFile: hosts);
+
+        // Until the member list arrives, the name is unknown in any case. The failure tolerance needs that list.
+        await exporter.EventuallyAsync(s => s.ClusterMetric("failure_tolerance") == 0, "the member list is known");
+        await FirstStepQueries.WaitForStepAsync(
+            exporter, step => step == $"correct {etcd.Members[0].Name} name_unknown", "the peer traffic shows that the member runs");
+    }
+
     [RootFact]
     public async Task Mistyped_name_is_to_be_corrected_in_the_configuration()
     {

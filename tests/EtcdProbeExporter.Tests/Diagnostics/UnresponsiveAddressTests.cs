@@ -6,6 +6,7 @@ using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -50,6 +51,31 @@ public sealed class UnresponsiveAddressTests
     }
 
     [Theory]
+    [InlineData(EndpointKind.Gateway)]
+    [InlineData(EndpointKind.Proxy)]
+    internal void Load_balancer_or_proxy_that_loses_its_record_is_not_a_member_that_is_down(EndpointKind kind)
+    {
+        var lost = CreateUnresolved("balancer") with { Kind = kind, LastMemberId = 3 };
+
+        Diagnosis.Diagnose(TestClusters.CreateState([lost], writable: false)).FirstStep!.Cause.Name.Should().Be("name_unknown");
+    }
+
+    [Theory]
+    [InlineData(300, "name_unknown")]
+    [InlineData(0, "down")]
+    public void Advertised_name_that_never_resolved_is_down_only_without_peer_traffic(double bytesPerSample, string cause)
+    {
+        var state = TestClusters.CreateState([CreateRunning(1), CreateRunning(2), CreateUnresolved("m3")]);
+        var samples = Enumerable.Range(1, 3).Select(i => new PeerTrafficSample(
+            state.Endpoints[2].EnteredAt + TimeSpan.FromSeconds(5 * i),
+            MemberId: 1,
+            Leader: 1,
+            new Dictionary<ulong, double> { [3] = i * bytesPerSample }));
+
+        Diagnosis.Diagnose(state.With(new PeerTrafficSamples([.. samples]))).FirstStep!.Cause.Name.Should().Be(cause);
+    }
+
+    [Theory]
     [InlineData(true, false)]
     [InlineData(false, null)]
     public void Missing_record_makes_the_cluster_unwritable_only_if_the_name_has_worked(bool hasWorked, bool? isWritable)
@@ -85,6 +111,18 @@ public sealed class UnresponsiveAddressTests
 
         (step.Action, step.Member).Should().Be((action, "m3"));
         step.Text.Should().NotContain("configuration");
+    }
+
+    [Fact]
+    public void Discovered_member_that_forms_its_own_cluster_is_to_be_kept_from_clients()
+    {
+        var separate = CreateRunning(3) with { Source = EndpointSource.Discovered };
+        var state = TestClusters.CreateState([CreateRunning(1), CreateRunning(2), separate]);
+
+        var step = FirstStep.FromFinding(Finding.CreateFault(EndpointCauses.ForeignCluster, "m3:2379", "is foreign"), state)!;
+
+        step.Action.Should().Be(EndpointCauses.ForeignCluster.Action, "the action ranks it before the advice to stop all writes");
+        step.Text.Should().Mention("keep clients");
     }
 
     [Theory]

@@ -32,7 +32,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Unreachable,
             Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, cluster) => HasProblem(endpoint, ConnectionProblem.HostNotFound)
-                && (endpoint.IsResponding || IsAliveForPeers(endpoint, cluster) || !IsKnownToWork(endpoint.Probes, cluster)),
+                && (endpoint.IsResponding || IsNamedMemberAlive(endpoint, cluster) || !IsKnownMemberAddress(endpoint.Probes, cluster)),
         };
 
     public static readonly Cause WrongScheme =
@@ -177,12 +177,18 @@ internal static partial class EndpointCauses
         };
 
     /// <summary>
-    /// Whether the address works from here when its member runs. Members advertise alike, so one own address that has responded speaks for
-    /// the others. Discovery adds only addresses that are known to work.
+    /// Whether this is the address of a single member, and works from here when that member runs. Members advertise alike, so one own
+    /// address that has responded speaks for the others. Discovery adds only addresses that are known to work.
     /// </summary>
-    private static bool IsKnownToWork(EndpointSnapshot endpoint, ClusterState cluster)
+    private static bool IsKnownMemberAddress(EndpointSnapshot endpoint, ClusterState cluster)
     {
-        if (endpoint.HasResponded || endpoint.Source == EndpointSource.Discovered)
+        // The kind is known once the address has responded. The record of a load balancer or a proxy says nothing about any one member.
+        if (endpoint.Kind is { } kind)
+        {
+            return kind == EndpointKind.Member;
+        }
+
+        if (endpoint.Source == EndpointSource.Discovered)
         {
             return true;
         }
@@ -201,6 +207,10 @@ internal static partial class EndpointCauses
 
     /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
     private static bool IsAliveForPeers(EndpointHealth endpoint, ClusterState cluster) => cluster.PeerTraffic?.IsAlive(endpoint) == true;
+
+    /// <summary>The same for a name that may never have resolved. Its member is then the one that advertises it.</summary>
+    private static bool IsNamedMemberAlive(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.PeerTraffic?.IsAlive(endpoint, cluster.View.FindMember(endpoint.Probes)?.Id) == true;
 
     private static Func<EndpointHealth, ClusterState, bool> WhenProblemIs(params ConnectionProblem[] problems) =>
         (endpoint, _) => HasProblem(endpoint, problems);

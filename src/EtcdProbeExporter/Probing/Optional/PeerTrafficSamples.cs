@@ -41,10 +41,13 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
     /// <summary>
     /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
     /// </summary>
-    public bool? IsAlive(EndpointHealth endpoint)
+    public bool? IsAlive(EndpointHealth endpoint) => IsAlive(endpoint, endpoint.Probes.LastMemberId);
+
+    /// <summary>Returns the same for the given member, which need not have responded on the endpoint.</summary>
+    public bool? IsAlive(EndpointHealth endpoint, ulong? memberId)
     {
         var since = endpoint.EnteredAt + (endpoint.Traits.IsDisconnected ? ShutdownGracePeriod : TimeSpan.Zero);
-        if (endpoint.Probes.LastMemberId is not { } id)
+        if (memberId is not { } id)
         {
             return null;
         }
