@@ -75,7 +75,7 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
     private static void WriteOverview(HtmlBuilder html, IReadOnlyList<ClusterReport> clusters)
     {
         var unhealthy = clusters.Where(c => !c.Diagnosis.IsAllClear).OrderBy(c => c.Diagnosis.Findings[0].Level)
-            .ThenBy(c => c.State.Probes.IsWritable).ToList(); // Unwritable clusters sort before writable ones.
+            .ThenByDescending(c => c.Diagnosis.IsWritable == false).ToList();
         var healthy = clusters.Where(c => c.Diagnosis.IsAllClear).ToList();
         var healthyCount = unhealthy.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
         html.Add($"<p class=\"fleet\">{healthyCount} clusters are healthy.</p>\n");

@@ -164,6 +164,20 @@ public sealed class StatusPageTests
     }
 
     [Fact]
+    public void Overview_lists_an_unwritable_cluster_before_one_whose_writability_is_unknown()
+    {
+        var state = TestClusters.HungLeader();
+        var unknown = TestClusters.CreateReport(state with { Probes = state.Probes with { Name = "a", IsWritable = null } });
+        var unwritable = TestClusters.CreateReport(state with { Probes = state.Probes with { Name = "b", IsWritable = false } });
+        var healthy = Enumerable.Repeat(TestClusters.CreateReport(TestClusters.Healthy()), 10);
+
+        var page = new StatusPageRenderer("1.0.0", "/metrics").Render([unknown, unwritable, .. healthy], null, "")!;
+
+        unknown.Diagnosis.Findings[0].Level.Should().Be(unwritable.Diagnosis.Findings[0].Level, "the severity is compared first");
+        page.IndexOf(">b</a></th>", StringComparison.Ordinal).Should().BeInRange(0, page.IndexOf(">a</a></th>", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Findings_list_client_impact_before_its_cause_and_are_not_collapsed()
     {
         var recorder = new TestIncidentRecorder();
