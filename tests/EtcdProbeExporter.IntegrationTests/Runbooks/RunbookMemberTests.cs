@@ -89,10 +89,17 @@ public sealed class RunbookMemberTests
             $"ETCDCTL_ENDPOINTS={string.Join(',', others.Select(node => node.Endpoint))}",
             NameLostMember.Replace("m1", lost.Name, StringComparison.Ordinal), RemoveLostMember,
         ];
+
+        // etcdctl fails if any of a member's addresses does, even though another one responds.
+        await lost.StopEtcdAsync();
+        await lost.ConfigureAsync(("advertise-client-urls", $"http://{lost.Endpoint},http://127.0.0.1:1"));
+        await lost.StartEtcdAsync();
+        await cluster.WaitUntilServingAsync(lost);
         await cluster.PasteAsync(leader, removal).StopsAsync($"STOP: {lost.Name} still responds");
 
         await lost.StopEtcdAsync();
         await lost.RunAsync("rm -rf /var/lib/etcd/default");
+        await lost.ConfigureAsync(("advertise-client-urls", $"http://{lost.Endpoint}"));
 
         (await cluster.PasteAsync(leader, removal).SucceedsAsync()).Should().Contain($"OK: {lost.Name} has been removed");
         await cluster.PasteAsync(leader, removal).StopsAsync("STOP: the member list must have exactly one member named");
