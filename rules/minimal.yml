@@ -1,11 +1,12 @@
 # Alerts for one etcd-probe-exporter and the members that it probes, with 15s scrapes. Critical alerts page, and warnings open a ticket.
 # This file is written by hand. To change a rule, copy the file and edit it. "etcd-probe-exporter rules --set" does not apply to it.
-# If you change a disk threshold, also set that rule's bucket bound (after ">=") to the next of 0.032, 0.064, 0.128, ... 1.024, 2.048.
+# To change a disk threshold, choose one of etcd's bucket bounds (0.032, 0.064, 0.128, ... 2.048), and replace every limit in that rule with it.
 #
 # Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
 #   - the exporter's diagnosis, first step and links in each alert
 #   - a comparison between several exporters, so that one that is cut off from etcd does not page
 #   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and error budgets
+#   - alerts for a missing leader, no remaining failure tolerance, a stale or misconfigured exporter, and missing histogram buckets
 #   - EtcdProbeWatchdog for a dead man's switch, and alerts that keep firing while the exporter restarts
 groups:
   # These rules use etcd's own metrics, so Prometheus must scrape the members too.
@@ -223,11 +224,11 @@ groups:
             Do now: Back up every member's data directory. Do not restart or defragment any member.
           runbook_url: etcd-probe-exporter runbook EtcdAlarmCorrupt
 
-      # One member that is down only warns, because the cluster still serves requests.
+      # One member that is down only warns, because the cluster still serves requests. The range covers a member that keeps crashing.
       - alert: EtcdEndpointDown
         expr: |
           max by (etcd_cluster, etcd_endpoint) (
-            etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|no_leader|unknown"}
+            max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|no_leader|unknown"}[1m])
           ) == 1
         for: 5m
         labels: { severity: warning }
