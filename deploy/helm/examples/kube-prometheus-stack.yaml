@@ -1,5 +1,5 @@
 # Values for the kube-prometheus-stack chart. See docs/kubernetes.md.
-# Helm replaces lists. If your stack already has routes, copy only kubeEtcd, the first route and the pager receiver into your own values.
+# Helm replaces lists. If your own values have routes or receivers, add kubeEtcd, the first route and the pager receiver to them instead.
 
 # The exporter's chart scrapes etcd, so each member would count twice. This also removes the stack's own etcd alerts.
 kubeEtcd:

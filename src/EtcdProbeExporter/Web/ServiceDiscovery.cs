@@ -37,7 +37,7 @@ internal static class ServiceDiscovery
         var excluded = state.View.Mismatch.RepeatedMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
         var endpoints = state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label)).ToList();
 
-        // Once discovery has found a working endpoint for every member, a load balancer only repeats one member's metrics.
+        // Once discovery has found an endpoint for every member, a load balancer only repeats one member's metrics.
         var direct = endpoints.FindAll(endpoint => endpoint.Kind != EndpointKind.Gateway);
         var memberCount = state.View.MemberList?.Count(member => !member.NeverStarted);
         var coversAllMembers = direct.Count >= memberCount && direct.Exists(endpoint => endpoint.HasResponded);
