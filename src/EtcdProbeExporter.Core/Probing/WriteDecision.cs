@@ -7,7 +7,7 @@ internal readonly record struct WriteDecision(WriteAction Action, WriteReason Re
     public SkipReason? SkipReason => Reason switch
     {
         WriteReason.Alarm => Probing.SkipReason.Alarm,
-        WriteReason.NearQuota => Probing.SkipReason.QuotaGuard,
+        WriteReason.QuotaGuard => Probing.SkipReason.QuotaGuard,
         _ => null,
     };
 }
@@ -35,7 +35,7 @@ internal enum WriteReason
 {
     WritesDisabled,
     Alarm,
-    NearQuota,
+    QuotaGuard,
     CommitMode,
     NotEtcd,
     StoredOnce,

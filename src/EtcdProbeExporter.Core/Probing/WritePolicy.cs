@@ -30,6 +30,7 @@ namespace EtcdProbeExporter.Probing;
 /// These cases are decided elsewhere. <see cref="ProbeScheduler"/> skips a tick that is late or finds the previous attempt running.
 /// <see cref="EndpointContext.ShouldProbe"/> excludes a learner, and a server that lacks the operation. <see cref="ClusterIdVerifier"/>
 /// fails a write to another cluster. <see cref="Optional.LargeValueProbe"/> occasionally sends its own write in place of an endpoint's put.
+/// <see cref="OperationState"/> counts a put that was sent as skipped if the exporter's own process was paused meanwhile.
 /// </para>
 /// </remarks>
 /// <param name="getMembers">Returns the members behind the endpoints that are currently probed.</param>
@@ -95,7 +96,7 @@ internal sealed class WritePolicy(ClusterContext cluster, Func<IEnumerable<Membe
     {
         WriteMode.None => new(WriteAction.Skip, WriteReason.WritesDisabled),
         _ when limit == SkipReason.Alarm => new(WriteAction.Skip, WriteReason.Alarm),
-        _ when limit == SkipReason.QuotaGuard => new(WriteAction.Skip, WriteReason.NearQuota),
+        _ when limit == SkipReason.QuotaGuard => new(WriteAction.Skip, WriteReason.QuotaGuard),
         WriteMode.Commit => new(WriteAction.NoOp, WriteReason.CommitMode),
         _ when !isEtcd => new(WriteAction.ConditionalPut, WriteReason.NotEtcd),
         _ when isStoredOnce => new(WriteAction.PutIfMissing, WriteReason.StoredOnce),

@@ -12,6 +12,7 @@ namespace EtcdProbeExporter.Diagnostics;
 /// <summary>
 /// The recommended first step: an action, its target, and its text with this cluster's names filled in. The step must be safe to
 /// follow without any other knowledge, so it stops, restarts or replaces a member only if <see cref="DisruptionGate"/> has approved that.
+/// Every finding with a cause gets a step, and <see cref="Ranking"/> selects the cluster's first step among them.
 /// </summary>
 internal sealed record FirstStep(Cause Cause, string Text)
 {
@@ -101,7 +102,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// </summary>
     private static string SelectTemplate(Finding finding, ClusterState state, Signal? largestChange)
     {
-        // The check that found the cause wrote this one, as SlowDiskStep does for a slow disk.
+        // The check that found the cause wrote this one, as SlowDiskStep does for a slow disk. TrackedDegradation withdraws it if the
+        // leader has changed since.
         if (finding.StepTemplate is { } fromEvidence)
         {
             return fromEvidence;

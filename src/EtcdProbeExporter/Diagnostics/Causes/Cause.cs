@@ -13,15 +13,19 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 /// <list type="number">
 /// <item>
 /// Define it in <see cref="EndpointCauses"/>, <see cref="ClusterCauses"/> or <see cref="DegradationCauses"/>, and add it to the list in
-/// that class. <see cref="LatentCauses"/> has no list. Set <see cref="Symptom"/> if a slow resource can produce the cause. An alert that no
-/// cause uses yet needs a field in <see cref="AlertCatalog"/>.
+/// that class. <see cref="LatentCauses"/> has no list. Set its <see cref="Kind"/>, which a degradation must have. Set <see cref="Symptom"/>
+/// if a slow resource can produce the cause, and <see cref="OtherAlerts"/> if it fires several. An alert that no cause uses yet needs a
+/// field in <see cref="AlertCatalog"/>.
 /// </item>
 /// <item>
 /// Detect it. An endpoint cause with a <see cref="State"/> needs only its <see cref="Condition"/>, and a degradation needs a search, which
-/// runs only while <c>DegradationTracker.MayBeDegraded</c> holds. Any other cause needs a finding in <see cref="EndpointFindings"/> or
-/// <see cref="ClusterFindings"/>.
+/// runs only while <c>DegradationTracker.MayBeDegraded</c> holds. Any other cause needs a finding from a check that
+/// <see cref="Diagnosis"/> observes, such as <see cref="EndpointFindings"/> or <see cref="ClusterFindings"/>.
 /// </item>
-/// <item>Add its step to <c>first_steps</c> of its alert in <c>Alerting/Templates</c>, unless the <c>otherwise</c> step fits.</item>
+/// <item>
+/// Add its step to <c>first_steps</c> of its alert in <c>Alerting/Templates</c>, unless the default fits. The default is the last entry,
+/// which is named <c>otherwise</c>. The tests reject a key that names no cause.
+/// </item>
 /// <item>Run <c>eng/generate.sh</c>, which updates the generated rules and <c>docs/causes.md</c>.</item>
 /// </list>
 /// </remarks>

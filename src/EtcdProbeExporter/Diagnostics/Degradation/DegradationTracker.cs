@@ -6,7 +6,9 @@ namespace EtcdProbeExporter.Diagnostics.Degradation;
 
 /// <summary>
 /// Diagnoses degradation from about the last minute. The findings about the latest probes change with every tick while a resource cannot
-/// keep up. The tracker adds one finding for each independent problem, and marks the findings that it explains. It is immutable.
+/// keep up. The tracker adds one finding for each independent problem, and marks the findings that it explains. It is immutable, and has
+/// four parts: <see cref="DegradationCauses"/> finds evidence, <see cref="RoutineFilter"/> admits it, <see cref="TrackedDegradation"/>
+/// keeps the finding stable, and <see cref="Attribution"/> finds the consequences.
 /// </summary>
 internal sealed record DegradationTracker
 {
