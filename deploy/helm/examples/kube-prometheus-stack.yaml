@@ -1,5 +1,5 @@
 # Values for the kube-prometheus-stack chart. See docs/kubernetes.md.
-# Helm replaces lists. If your own values have routes or receivers, add kubeEtcd, the first route and the pager receiver to them instead.
+# Helm replaces lists. If your own values have routes or receivers, merge these entries into them instead of passing this file.
 
 # The exporter's chart scrapes etcd, so each member would count twice. This also removes the stack's own etcd alerts.
 kubeEtcd:
