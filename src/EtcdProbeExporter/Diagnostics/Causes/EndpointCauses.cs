@@ -128,8 +128,8 @@ internal static partial class EndpointCauses
             NotEvaluated,
             Unknown,
 
-            // These causes have no state, so Find never selects them. The checks that detect them refer to them directly. If two share
-            // an alert, Cause.FromRecordedFault uses the first for a fault that was recorded without a cause.
+            // These causes have no state, so the search by state never matches them. The code that detects one refers to it by name. If
+            // two share an alert, Cause.FromRecordedFault uses the first for a fault that was recorded without a cause.
             Flapping,
             LearnerCatchingUp,
             RestartedInTurn,
