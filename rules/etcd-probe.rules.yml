@@ -4,8 +4,8 @@
 # These critical alerts page, by group. Warnings open a ticket.
 #   etcd-probe-outage         EtcdClusterWritesFailing, EtcdClusterReadsFailing, EtcdQuorumLost, EtcdNoLeader
 #                             EtcdProbeExporterMisconfigured, EtcdEndpointWriteStalled, EtcdDiskStalled, EtcdEndpointReadStalled
-#                             EtcdLeaseFailing, EtcdSplitBrain, EtcdConsistencyViolation, EtcdAlarmNoSpace
-#                             EtcdAlarmCorrupt
+#                             EtcdLeaseFailing, EtcdSplitBrain, EtcdConsistencyViolation, EtcdDataRolledBack
+#                             EtcdAlarmNoSpace, EtcdAlarmCorrupt
 #   etcd-probe-endpoint       EtcdWatchStalled
 #   etcd-probe-error-budget   EtcdWriteErrorBudgetBurn, EtcdWriteLatencyBudgetBurn
 #   etcd-probe-upkeep         EtcdDatabaseFillingUp, EtcdCertificateExpiring
@@ -376,6 +376,22 @@ groups:
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdConsistencyViolation" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID. The counter starts at 0.
+  - alert: EtcdDataRolledBack
+    expr: |-
+      max by (etcd_cluster) (increase(etcd_probe_cluster_rollbacks_total[1h])) > 0
+    keep_firing_for: 2m
+    labels:
+      severity: critical
+    annotations:
+      summary: etcd cluster has lost data.
+      description: >-
+        Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour. The writes after that revision are gone.
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdDataRolledBack" | query }}{{ .Labels.first_step }}{{ else }}Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete any data directory or backup.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdDataRolledBack" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDataRolledBack?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDataRolledBack{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Active alarms, with the name and node of the member if it is probed.
   - record: etcd_member:etcd_probe_member_alarm:info
     expr: |-
@@ -429,12 +445,13 @@ groups:
           or 0 * etcd_probe_cluster_incident_open
           or group without (etcd_cluster) (etcd_probe_cluster_incident_open)
       ))
-  # An isolated exporter underestimates the failure tolerance.
+  # A cluster of one or two never tolerates a failure, so it counts only for a week after it had more voting members. Any exporter of the job
+  # may have seen those, because a drained node replaces exporters too. An isolated exporter underestimates the failure tolerance.
   - alert: EtcdFaultToleranceExhausted
     expr: |-
       max by (etcd_cluster) (
         etcd_probe_cluster_failure_tolerance == 0
-          and on (job, instance, etcd_cluster) etcd_probe_cluster_members{role="voter"} > 2
+          and on (job, etcd_cluster) max_over_time(etcd_probe_cluster_members{role="voter"}[7d]) > 2
           unless on (job, instance, etcd_cluster) instance:etcd_probe_failure:ignored{reason="isolated"}
       )
     for: 5m

@@ -5,7 +5,7 @@
 # Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
 #   - the exporter's diagnosis, first step and links in each alert
 #   - a comparison between several exporters, so that one that is cut off from etcd does not page
-#   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and error budgets
+#   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and slow writes
 #   - alerts for a missing leader, no remaining failure tolerance, a stale or misconfigured exporter, and missing histogram buckets
 #   - EtcdProbeWatchdog for a dead man's switch, and alerts that keep firing while the exporter restarts
 groups:
@@ -75,12 +75,13 @@ groups:
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.
+      # If one job scrapes several clusters, their targets need a cluster or etcd_cluster label. Otherwise, an idle cluster pages.
       - alert: EtcdDiskStalled
         expr: |
           delta(etcd_server_proposals_committed_total[2m]) <= 0
             and ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[2m]) == 0
             and min_over_time(etcd_server_has_leader[2m]) == 1
-            and on (job, etcd_cluster) delta(etcd_server_proposals_committed_total[2m]) > 0
+            and on (job, cluster, etcd_cluster) delta(etcd_server_proposals_committed_total[2m]) > 0
         for: 30s
         labels: { severity: critical, source: member } # promtool rejects two rules in a file with the same name and labels.
         annotations:
@@ -104,6 +105,23 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: writes fail on all endpoints.
             Do now: Run etcd-probe-exporter check.
           runbook_url: etcd-probe-exporter runbook EtcdClusterWritesFailing
+
+      # Writes keep failing in outages that are each too short for the rule above, as when a single member keeps crashing. The last hour used
+      # a 0.1% error budget 14.4 times too fast. The 90s range is shorter than the "for" duration, so one restart does not page.
+      - alert: EtcdWriteErrorBudgetBurn
+        expr: |
+          sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+            / sum by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 14.4 * 0.001
+            and sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])) >= 3
+            and sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s])) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster writes keep failing.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last hour.
+            Do now: Run etcd-probe-exporter report --since 6h.
+          runbook_url: etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn
 
       # The latest linearizable read failed on all endpoints. This also fires if the exporter's own user is denied.
       - alert: EtcdClusterReadsFailing
@@ -190,6 +208,18 @@ groups:
             Do now: Back up every member's data directory. Do not restart or defragment any member.
           runbook_url: etcd-probe-exporter runbook EtcdConsistencyViolation
 
+      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
+      - alert: EtcdDataRolledBack
+        expr: max by (etcd_cluster) (increase(etcd_probe_cluster_rollbacks_total[1h])) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: etcd cluster has lost data.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour. The writes after that revision are gone.
+            Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted.
+            Do not delete any data directory or backup.
+          runbook_url: etcd-probe-exporter runbook EtcdDataRolledBack
+
       # The exporter stops its write probes at the same size, so that it never raises the alarm itself.
       - alert: EtcdDatabaseFillingUp
         expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) > 0.95
@@ -203,8 +233,12 @@ groups:
           runbook_url: etcd-probe-exporter runbook EtcdDatabaseFillingUp
 
       # A member's database has reached its quota. The state covers an exporter that may not call Status.
+      # An alarm can fail liveness probes, and the range outlasts the 5m that a kubelet waits at most to restart a member.
       - alert: EtcdAlarmNoSpace
-        expr: max by (etcd_cluster) (etcd_probe_member_alarm{alarm="NOSPACE"} or etcd_probe_endpoint_state{state="no_space"}) == 1
+        expr: |
+          max by (etcd_cluster) (
+            max_over_time(etcd_probe_member_alarm{alarm="NOSPACE"}[6m]) or max_over_time(etcd_probe_endpoint_state{state="no_space"}[6m])
+          ) == 1
         labels: { severity: critical }
         annotations:
           summary: etcd cluster has a NOSPACE alarm.
@@ -215,7 +249,10 @@ groups:
 
       # etcd has found that the members' data differs.
       - alert: EtcdAlarmCorrupt
-        expr: max by (etcd_cluster) (etcd_probe_member_alarm{alarm="CORRUPT"} or etcd_probe_endpoint_state{state="corrupt"}) == 1
+        expr: |
+          max by (etcd_cluster) (
+            max_over_time(etcd_probe_member_alarm{alarm="CORRUPT"}[6m]) or max_over_time(etcd_probe_endpoint_state{state="corrupt"}[6m])
+          ) == 1
         labels: { severity: critical }
         annotations:
           summary: etcd cluster has a CORRUPT alarm.
@@ -253,15 +290,17 @@ groups:
             Do now: Check etcd first, with etcd-probe-exporter check from another host. Then bring the exporter back.
           runbook_url: etcd-probe-exporter runbook EtcdClusterNotMonitored
 
-      # This also covers a scrape target that has disappeared.
+      # One exporter's scrapes fail, or the last scrape target has disappeared.
       - alert: EtcdProbeExporterDown
-        expr: absent(etcd_probe_exporter_build_info)
+        expr: |
+          up == 0 and on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])
+            or on () absent(etcd_probe_exporter_build_info)
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: etcd-probe-exporter is down.
           description: >-
-            Prometheus has no metrics from etcd-probe-exporter.
+            Prometheus has no metrics from etcd-probe-exporter{{ with $labels.instance }} at {{ . }}{{ end }}.
             Do now: Start the exporter, or restore its scrape target.
           runbook_url: etcd-probe-exporter runbook EtcdProbeExporterDown
 

@@ -28,6 +28,7 @@ internal static class MetricReference
             | Do all endpoints belong to one cluster with one leader? | `etcd_probe_cluster_split_brain{state}`, `etcd_probe_cluster_cluster_ids`, `etcd_probe_cluster_member_mismatch{kind}` |
             | How many more members can fail? | `etcd_probe_cluster_failure_tolerance`. At 0, the next failure stops writes. A negative value means that quorum is lost. |
             | Did etcd violate a consistency guarantee? | `etcd_probe_consistency_violations_total{kind}` |
+            | Did the cluster lose its data? | `etcd_probe_cluster_rollbacks_total` |
             | Is etcd slow, or is its disk slow? | `etcd_probe_disk_sync_duration_seconds`, `etcd_probe_disk_in_flight_seconds`. Both require `disk.path` (see [operating.md](operating.md)). |
             | Is the exporter itself overloaded? | `etcd_probe_exporter_scheduler_lag_seconds`, `dotnet_gc_pause_seconds_total`, `etcd_probe_skipped_total` |
 

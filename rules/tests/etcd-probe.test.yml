@@ -503,6 +503,58 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 1h9m
         alertname: EtcdConsistencyViolation
+  - name: 'EtcdDataRolledBack fires once for two exporters, resolves after an hour, and ignores a restarted exporter'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_rollbacks_total{etcd_cluster="prod",instance="x:10379",job="any"}'
+        values: '0x20 1x280'
+      - series: 'etcd_probe_cluster_rollbacks_total{etcd_cluster="prod",instance="y:10379",job="any"}'
+        values: '0x20 1x280'
+      - series: 'etcd_probe_cluster_rollbacks_total{etcd_cluster="other",instance="z:10379",job="any"}'
+        values: '1x10 0x290'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: EtcdDataRolledBack
+      - eval_time: 5m45s
+        alertname: EtcdDataRolledBack
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod }
+            exp_annotations:
+              summary: "etcd cluster has lost data."
+              description: "Cluster prod went back to an earlier revision in the last hour. The writes after that revision are gone. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete any data directory or backup."
+              diagnosis: ""
+              first_step: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdDataRolledBack"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+      - eval_time: 1h9m
+        alertname: EtcdDataRolledBack
+  - name: 'EtcdFaultToleranceExhausted fires while three voters have become two, and not for a cluster that always had two'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
+        values: '3x8 2x40 3x30'
+      - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
+        values: '1x8 0x40 1x30'
+      - series: 'etcd_probe_cluster_members{etcd_cluster="pair",role="voter",instance="x:10379",job="any"}'
+        values: '2x80'
+      - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="pair",instance="x:10379",job="any"}'
+        values: '0x80'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: EtcdFaultToleranceExhausted
+      - eval_time: 9m
+        alertname: EtcdFaultToleranceExhausted
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_cluster: prod }
+            exp_annotations:
+              summary: "etcd cluster cannot tolerate another member failure."
+              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Run etcd-probe-exporter check."
+              diagnosis: ""
+              first_step: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+      - eval_time: 17m
+        alertname: EtcdFaultToleranceExhausted
   - name: 'EtcdAlarmNoSpace fires once per member, regardless of which endpoints report the alarm, and resolves'
     interval: 15s
     input_series:

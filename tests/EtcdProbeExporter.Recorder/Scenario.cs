@@ -18,6 +18,12 @@ internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun
     /// <summary>Whether the cluster requires a user, and the exporters have one.</summary>
     public bool HasAuthentication { get; init; }
 
+    /// <summary>Whether the members have peer certificates that expire within a day.</summary>
+    public bool HasExpiringCertificates { get; init; }
+
+    /// <summary>Whether the exporters probe <see cref="ScenarioRun.Disk"/>. Requires root.</summary>
+    public bool HasSmallDisk { get; init; }
+
     /// <summary>Flags for the exporters that otherwise run with the defaults.</summary>
     public IReadOnlyList<string> ExporterArguments { get; init; } = [];
 

@@ -25,15 +25,18 @@ internal sealed class ScenarioRun : IAsyncDisposable
     private readonly ConcurrentStack<IAsyncDisposable> _resources = new();
     private readonly List<(string Name, ExporterProcess Process)> _exporters = [];
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-recorder-");
+    private readonly TestCertificates _authority = new();
     private IReadOnlyList<(string Name, string Endpoint)> _members = [];
 
     public EtcdCluster Etcd { get; private set; } = null!;
 
-    /// <summary>A follower at the start, for clusters that can no longer be queried without a user.</summary>
+    /// <summary>A follower at the start, or the only member, for clusters that can no longer be queried without a user.</summary>
     public EtcdMember Follower { get; private set; } = null!;
 
     /// <summary>The network paths of the exporter named <c>relayed</c>, one per member.</summary>
     public IReadOnlyList<TcpRelay> Relays { get; private set; } = [];
+
+    public SmallDisk? Disk { get; private set; }
 
     public static async Task<Recording> RecordAsync(Scenario scenario)
     {
@@ -77,6 +80,7 @@ internal sealed class ScenarioRun : IAsyncDisposable
             await resource.DisposeAsync();
         }
 
+        _authority.Dispose();
         _directory.Delete(recursive: true);
     }
 
@@ -99,15 +103,16 @@ internal sealed class ScenarioRun : IAsyncDisposable
 
     private async Task StartEtcdAsync(Scenario scenario)
     {
+        string[] arguments = [.. scenario.EtcdArguments, .. scenario.HasExpiringCertificates ? CreateExpiringPeerArguments() : []];
         Etcd = Own(await EtcdCluster.StartAsync(
-            scenario.Members, scenario.EtcdArguments, release: scenario.IsStatusDenied ? EtcdRelease.RootOnlyStatus : null,
+            scenario.Members, arguments, release: scenario.IsStatusDenied ? EtcdRelease.RootOnlyStatus : null,
             usesNamespaces: scenario.IsStatusDenied, testsElections: true));
         if (scenario.IsForDashboards)
         {
             await Etcd.MoveLeaderAsync(Etcd.Members[0]);
         }
 
-        Follower = await Etcd.GetFollowerAsync();
+        Follower = scenario.Members == 1 ? Etcd.Members[0] : await Etcd.GetFollowerAsync();
         _members = [.. Etcd.Members.Select(member => (member.Name, member.Endpoint))];
         foreach (var command in scenario.HasAuthentication || scenario.IsStatusDenied ? ProbeUser.SetupCommands : [])
         {
@@ -115,8 +120,19 @@ internal sealed class ScenarioRun : IAsyncDisposable
         }
     }
 
+    private string[] CreateExpiringPeerArguments()
+    {
+        var peer = _authority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(20));
+        return ["--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", _authority.CaFile];
+    }
+
     private async Task StartExportersAsync(Scenario scenario)
     {
+        if (scenario.HasSmallDisk)
+        {
+            Disk = Own(await SmallDisk.MountAsync(_directory.CreateSubdirectory("disk").FullName, megabytes: 256));
+        }
+
         var starts = Exporters.Take(scenario.IsForDashboards ? 1 : Exporters.Length)
             .Select(e => StartAsync(e.Name, _members.Select(member => member.Endpoint), e.Flags)).ToList();
         starts.AddRange(_members.Select(member => StartAsync($"sidecar-{member.Name}", [member.Endpoint], [])));
@@ -138,8 +154,9 @@ internal sealed class ScenarioRun : IAsyncDisposable
         {
             string[] user = scenario.IsStatusDenied || scenario.HasAuthentication ? ["--user", ProbeUser.Credentials] : [];
             string[] config = configFile is null ? [] : ["--config.file", configFile];
+            string[] disk = Disk is null ? [] : ["--disk.path", Disk.MountPoint];
             flags = flags.Count > 0 ? flags : scenario.ExporterArguments;
-            string[] arguments = ["--endpoints", string.Join(',', endpoints), .. user, .. config, .. flags];
+            string[] arguments = ["--endpoints", string.Join(',', endpoints), .. user, .. config, .. disk, .. flags];
             return (name, Own(await ExporterProcess.StartAsync(arguments)));
         }
     }

@@ -54,6 +54,21 @@ internal static class Scenarios
             HasAuthentication = true,
             HasClients = false,
         },
+        new("single-member-returns-empty", Minutes(2), run => ClusterRestore.RestartEmptyAsync(run.Etcd, Seconds(8))) { Members = 1 },
+        new("three-return-empty", Minutes(2), run => ClusterRestore.RestartEmptyAsync(run.Etcd, Seconds(8))),
+        new("single-member-keeps-crashing", Minutes(5), run => CrashRepeatedlyAsync(run.Etcd.Members[0], times: 8)) { Members = 1 },
+
+        // Each of these fires a page that no row of the scorecard requires.
+        new("corrupt-alarm", Minutes(1), run => RaiseCorruptAlarmAsync(run.Follower)),
+        new("blocked-log-output", Minutes(2), BlockLogOutputAsync),
+        new("database-nearly-full", Minutes(2), run => BulkKeys.PutLargeAsync(run.Etcd.Members[0], count: 92))
+        {
+            Members = 1,
+            EtcdArguments = ["--quota-backend-bytes", "100000000"],
+        },
+        new("disk-nearly-full", Minutes(2), run => run.Disk!.FillAsync(remainingBytes: 8 << 20)) { Members = 1, HasSmallDisk = true },
+        new("certificates-expiring", Minutes(5), _ => Task.CompletedTask) { Members = 1, HasExpiringCertificates = true },
+        new("single-member-slow-disk", Minutes(3), run => run.DelayFdatasyncAsync(run.Etcd.Members[0], Seconds(0.6))) { Members = 1 },
 
         new("calm", Minutes(6), _ => Task.CompletedTask),
         new("disk-hiccup", Minutes(6), async run => await SlowDownBrieflyAsync(await run.Etcd.GetFollowerAsync())) { HasClients = false },
@@ -66,6 +81,16 @@ internal static class Scenarios
         new("rolling-restart-of-three", Minutes(7), RestartEachAsLeaderAsync),
         new("rolling-restart-of-five", Minutes(8), RestartEachAsLeaderAsync) { Members = 5 },
         new("one-member-down", Minutes(6), async run => await (await run.Etcd.WaitForLeaderAsync()).KillAsync()),
+        new("member-removed", Minutes(6), run => run.Etcd.RemoveFromMemberListAsync(run.Etcd.Members[2], through: run.Etcd.Members[0])),
+        new("compaction-and-replacement", Minutes(2), CompactAndReplaceMemberAsync),
+        new("single-member-restart", Minutes(3), run => CrashRepeatedlyAsync(run.Etcd.Members[0], times: 1)) { Members = 1 },
+        new("new-cluster-id", Minutes(2), run => ClusterRestore.RestartEmptyAsync(run.Etcd, hasNewToken: true)) { Members = 1 },
+        new("restore-with-revision-bump", Minutes(2), async run =>
+        {
+            var snapshot = await ClusterRestore.SaveSnapshotAsync(run.Etcd);
+            await Task.Delay(Seconds(20));
+            await ClusterRestore.RestoreAsync(run.Etcd, snapshot, revisionBump: 1_000_000_000);
+        }),
         new("one-member-frozen", Minutes(4), run => run.Follower.FreezeAsync()),
         new("defragmentation", Minutes(6), async run => await DefragmentAsync(run, await run.Etcd.GetFollowerAsync(), Seconds(30))),
         new("rolling-defragmentation", Minutes(6), DefragmentEachMemberAsync),
@@ -105,6 +130,43 @@ internal static class Scenarios
         Directory.Delete(Path.Combine(etcd.DataDirectory, member.Name), recursive: true);
         member.ExtraArguments = ["--initial-cluster", $"{member.Name}=http://127.0.0.1:{member.PeerPort}"];
         member.Start();
+    }
+
+    private static async Task CrashRepeatedlyAsync(EtcdMember member, int times)
+    {
+        for (var i = 0; i < times; i++)
+        {
+            await member.KillAsync();
+            await Task.Delay(Seconds(15));
+            member.Start();
+            await Task.Delay(Seconds(20));
+        }
+    }
+
+    private static async Task RaiseCorruptAlarmAsync(EtcdMember member)
+    {
+        var id = await EtcdCluster.GetMemberIdAsync(member);
+        using var http = new HttpClient();
+        using var body = new StringContent($$"""{"action":"ACTIVATE","memberID":"{{id}}","alarm":"CORRUPT"}""");
+        using var response = await http.PostAsync(new Uri($"http://{member.Endpoint}/v3/maintenance/alarm"), body);
+        response.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>The member logs a linearizable read that waits for the frozen members, and that log entry blocks its later reads.</summary>
+    private static async Task BlockLogOutputAsync(ScenarioRun run)
+    {
+        await run.Follower.SetLogReadingAsync(false);
+        var freeze = EtcdMember.FreezeForAsync(Seconds(0.6), run.Etcd.Members.Where(member => member != run.Follower));
+        await Task.Delay(Seconds(0.2));
+        run.Own(RunningProcess.Start(run.Etcd.Release.Etcdctl, ["--endpoints", run.Follower.Endpoint, "get", "client"]));
+        await freeze;
+    }
+
+    private static async Task CompactAndReplaceMemberAsync(ScenarioRun run)
+    {
+        await run.Etcd.EtcdctlAsync(["compaction", $"{await run.Etcd.GetRevisionAsync()}"]);
+        await run.Follower.KillAsync();
+        await run.Etcd.ReplaceAsync(run.Follower);
     }
 
     private static Task CutOffExporterAsync(ScenarioRun run) =>

@@ -31,6 +31,15 @@ internal sealed class ClusterIdentity
     /// <summary>Returns true if the ID is that of the monitored cluster, or if either ID is unknown (null or 0).</summary>
     public bool Matches(ulong? clusterId) => clusterId is null or 0 || Id is not { } id || clusterId == id;
 
+    /// <summary>Returns whether an ID from this endpoint is outdated, because it has since reported that of the cluster.</summary>
+    public bool IsSuperseded(string endpoint, ulong clusterId)
+    {
+        lock (_lock)
+        {
+            return clusterId != 0 && clusterId != _id && _reportedIds.GetValueOrDefault(endpoint) == _id;
+        }
+    }
+
     public void Add(string endpoint)
     {
         lock (_lock)

@@ -111,10 +111,14 @@ internal sealed record StateChanges(LeadershipChanges Leadership, IReadOnlyList<
 
     /// <summary>Whether any of the changes increments a counter.</summary>
     public bool AffectsCounters => Violations.Count > 0
+        || IsRollback
         || Leadership is not { LeaderChanged: false, TermIncreased: false, LeaderlessDuration.Ticks: 0, TermIncreasedEndpoints.Count: 0 };
 
     /// <summary>The restore that this evaluation confirmed, or null.</summary>
     public SnapshotRestore? Restore { get; init; }
+
+    /// <summary>Whether this evaluation confirmed that the revision of the whole cluster went back.</summary>
+    public bool IsRollback => Restore is { IsRollback: true };
 
     /// <summary>The change of cluster ID that this evaluation detected, or null.</summary>
     public ClusterIdChange? ClusterIdChange { get; init; }

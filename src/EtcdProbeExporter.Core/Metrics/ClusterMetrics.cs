@@ -208,6 +208,11 @@ internal static class ClusterMetrics
             ["kind"],
             c => GetView(c)?.Mismatch.Kinds.Select(mismatch => new Sample(mismatch.Names.Count, mismatch.Kind)) ?? [])
         .Counter(
+            "etcd_probe_cluster_rollbacks_total",
+            "Total number of times that the whole cluster restarted at a lower revision with the same cluster ID, "
+                + "as it does with empty data directories or after a restore that does not bump the revision.",
+            c => c.Probes.HasMembers ? FromBoolean(c.Changes.IsRollback) : null)
+        .Counter(
             "etcd_probe_consistency_violations_total",
             "Total number of observed violations of etcd's consistency guarantees, by kind. "
                 + "stale_linearizable_read: a read missed an earlier acknowledged write. "

@@ -26,7 +26,11 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
             Log.ClusterIdChanged(_healthLogger, cluster, EtcdId.Format(idChange.Before), EtcdId.Format(idChange.After));
         }
 
-        if (state.Changes.Restore is { } restored)
+        if (state.Changes.Restore is { IsRollback: true } rollback)
+        {
+            Log.ClusterRolledBack(_healthLogger, cluster, rollback);
+        }
+        else if (state.Changes.Restore is { } restored)
         {
             Log.ClusterRestored(_healthLogger, cluster, restored);
         }
@@ -143,8 +147,11 @@ internal sealed partial class StateChangeLogger(string cluster, ILoggerFactory l
         [LoggerMessage(110, LogLevel.Error, "consistency violation detected")]
         public static partial void ConsistencyViolated(ILogger logger, string cluster, string kind, string what);
 
-        [LoggerMessage(113, LogLevel.Warning, "cluster restored from a snapshot; earlier writes are no longer verified")]
+        [LoggerMessage(113, LogLevel.Warning, "cluster restarted with a new raft log; earlier writes are no longer verified")]
         public static partial void ClusterRestored(ILogger logger, string cluster, SnapshotRestore what);
+
+        [LoggerMessage(126, LogLevel.Error, "cluster revision went back")]
+        public static partial void ClusterRolledBack(ILogger logger, string cluster, SnapshotRestore what);
 
         [LoggerMessage(118, LogLevel.Warning, "endpoint is a loopback address")]
         public static partial void LoopbackEndpoint(ILogger logger, string endpoint, string cluster, string what);

@@ -21,8 +21,9 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
 
     /// <summary>
     /// The latest status with its timestamps, or null if the latest Status request failed or the member has since become unresponsive.
+    /// It is also null if another probe has found that the cluster was replaced, or the member would seem to remain in the old cluster.
     /// </summary>
-    public StatusSample? Sample => _sample;
+    public StatusSample? Sample => _sample is { } sample && !identity.IsSuperseded(endpoint, sample.Status.ClusterId) ? sample : null;
 
     /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
     public ulong? LastId

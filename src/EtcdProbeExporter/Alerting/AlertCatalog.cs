@@ -40,6 +40,7 @@ internal static class AlertCatalog
     public static readonly Alert NoLeader = Get("EtcdNoLeader");
     public static readonly Alert TermDivergence = Get("EtcdTermDivergence");
     public static readonly Alert ConsistencyViolation = Get("EtcdConsistencyViolation");
+    public static readonly Alert DataRolledBack = Get("EtcdDataRolledBack");
     public static readonly Alert AlarmNoSpace = Get("EtcdAlarmNoSpace");
     public static readonly Alert AlarmCorrupt = Get("EtcdAlarmCorrupt");
     public static readonly Alert MemberListMismatch = Get("EtcdMemberListMismatch");

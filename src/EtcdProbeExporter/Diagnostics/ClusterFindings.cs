@@ -167,10 +167,8 @@ internal static class ClusterFindings
         }
     }
 
-    // A restore is not a fault. The note explains why terms and revisions are lower than before.
     private static IEnumerable<Finding> CheckRestores(ClusterState state) =>
-        state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(r => CreateNote(
-            AlertCatalog.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restore}"));
+        state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(RestoreFinding.Create);
 
     private static IEnumerable<Finding> CheckMembership(ClusterState state)
     {

@@ -31,7 +31,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     public Finding? MostUrgentFault { get; init; }
 
     /// <summary>
-    /// The evidence about data or the fault that ranks first or, without either, the slowness that does. Null if there is none of them.
+    /// The evidence about data, the rollback or the fault that ranks first, or else the slowness that does. Null if there is none.
     /// </summary>
     public Finding? Problem { get; init; }
 
@@ -82,7 +82,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         {
             MostUrgent = urgent,
             MostUrgentFault = fault,
-            Problem = urgent is { IsAboutData: true } ? urgent : problem,
+            Problem = urgent is { IsAboutData: true } or { IsRollback: true } ? urgent : problem,
             Memory = next with { Ages = ages, Degradation = degradation, Changes = changes },
         };
     }

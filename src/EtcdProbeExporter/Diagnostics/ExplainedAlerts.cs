@@ -38,7 +38,7 @@ internal static class ExplainedAlerts
 
         // While the cluster commits nothing, requests fail on its healthy members too.
         var failsWithCluster = diagnosis.State.Probes.IsWritable == false && finding.Cause!.Symptom == SymptomKind.Failure;
-        return !problem.IsAboutData && (finding.IsAlwaysConsequence || failsWithCluster);
+        return problem is { IsAboutData: false, IsRollback: false } && (finding.IsAlwaysConsequence || failsWithCluster);
     }
 
     /// <summary>The budgets count the writes of the cluster probe, which fails over, so only a problem of all writes burns them.</summary>

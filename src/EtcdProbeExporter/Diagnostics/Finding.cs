@@ -98,6 +98,8 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
 
     public bool IsAboutData => Cause?.IsAboutData == true && !IsFromUnrelatedCluster;
 
+    public bool IsRollback => Cause == ClusterCauses.RolledBack;
+
     public bool IsDegradation => Cause?.IsDegradation == true;
 
     public bool IsSlowness => Impact is not null || Cause?.Symptom == SymptomKind.Slowness;

@@ -17,10 +17,10 @@ internal static class Ranking
         return findings
             .Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info })
 
-            // Rule 1: evidence that data differs or was lost.
+            // Rule 1: evidence that the members' data differs.
             .OrderByDescending(finding => finding.IsAboutData)
 
-            // Rules 2 to 5.
+            // Rules 2 to 6.
             .ThenBy(finding => GetUrgency(finding, findings, state))
 
             // The other keys break ties. Slowness that delays every write precedes slowness on one member.
@@ -60,13 +60,18 @@ internal static class Ranking
             return Urgency.BlocksRecovery;
         }
 
-        // Rules 3 and 4: other faults, and then slowness that affects clients.
+        // Rules 3 to 5: other faults, then a rollback, and then slowness that affects clients.
+        if (finding.IsRollback)
+        {
+            return Urgency.Rollback;
+        }
+
         if (finding.IsFault)
         {
             return GetFaultUrgency(finding, state);
         }
 
-        // Rule 5: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
+        // Rule 6: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
         // first, because all of its clients depend on them.
         return finding.Cause!.Name == LatentCauses.ClientCertificateExpiring.Name && findings.Any(other => ExpiresWith(finding, other))
             ? Urgency.ExporterCertificateAfterEtcd

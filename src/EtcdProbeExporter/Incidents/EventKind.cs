@@ -36,7 +36,7 @@ internal enum EventKind
     [JsonStringEnumMemberName("violation")]
     Violation,
 
-    /// <summary>The cluster was restored from a snapshot, or the endpoints now point to a different cluster.</summary>
+    /// <summary>The cluster was rolled back or restored, or the endpoints now point to a different cluster.</summary>
     [JsonStringEnumMemberName("restore")]
     Restore,
 

@@ -20,6 +20,7 @@ internal static class IncidentCause
     public static Fault SelectBestSupported(IReadOnlyList<Fault> faults) => faults
         .OrderByDescending(fault => fault.Until is null)
         .ThenByDescending(fault => ClusterCauses.IsConclusive(fault.Definition))
+        .ThenByDescending(fault => fault.Definition == ClusterCauses.RolledBack)
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Consequence)
         .ThenByDescending(GetHeldSevereSeconds)
         .ThenByDescending(fault => fault.TimeAsCause.Seconds)

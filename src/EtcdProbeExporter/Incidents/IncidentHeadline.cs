@@ -45,6 +45,11 @@ internal static class IncidentHeadline
     private static string DescribeCause(Incident incident, bool isOngoing)
     {
         var cause = incident.Cause;
+        if (cause.Definition == ClusterCauses.RolledBack)
+        {
+            return cause.Text; // It says how far the revision went back.
+        }
+
         if (isOngoing && cause.Definition.IsDegradation)
         {
             return cause.Text; // It names the member and quotes the figures.

@@ -419,21 +419,35 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 TimeAsCause = isCause ? time : default,
             };
         });
-        var violations = state.Changes.Violations.Select(v => new Fault
+        var momentary = GetMomentaryFindings(state).Select(f => new Fault
         {
-            Alert = AlertCatalog.ConsistencyViolation.Name,
+            Alert = f.Runbook,
             Endpoint = null,
             Member = "",
-            Level = Severity.Critical.Label(),
+            Level = f.Level.Label(),
             State = null,
             Stall = null,
-            Cause = ClusterCauses.ConsistencyViolated.Name,
-            Text = v.Description,
-            DoNow = FirstStep.FromFinding(Finding.CreateFault(ClusterCauses.ConsistencyViolated, null, v.Description), state)!.Text,
+            Cause = f.Cause!.Name,
+            Text = f.Headline ?? f.Summary,
+            DoNow = FirstStep.FromFinding(f, state)!.Text,
             Since = state.TakenAt,
             Seconds = 0,
         });
-        return [.. found.Concat(violations).OrderByDescending(f => f.IsCause).DistinctBy(f => (f.Alert, f.Endpoint))];
+        return [.. found.Concat(momentary).OrderByDescending(f => f.IsCause).DistinctBy(f => (f.Alert, f.Endpoint))];
+    }
+
+    /// <summary>A violation or a rollback is a fault only in the evaluation that detects it, so it keeps no incident open.</summary>
+    private static IEnumerable<Finding> GetMomentaryFindings(ClusterState state)
+    {
+        foreach (var violation in state.Changes.Violations)
+        {
+            yield return Finding.Create(ClusterCauses.ConsistencyViolated, null, violation.Description);
+        }
+
+        if (state.Changes.Restore is { IsRollback: true } rollback)
+        {
+            yield return RestoreFinding.Create(new RecordedRestore(state.TakenAt, rollback));
+        }
     }
 
     /// <summary>Returns the time of the first symptom. For a request that timed out, that is when the request was sent.</summary>

@@ -40,7 +40,7 @@ internal static class TimelineEventFactory
     {
         if (current.Changes.Restore is { } restored)
         {
-            yield return Create(current, EventKind.Restore, $"the cluster was restored from a snapshot: {restored}");
+            yield return Create(current, EventKind.Restore, RestoreFinding.DescribeEvent(restored));
         }
 
         if (current.Changes.ClusterIdChange is { } idChange)

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;
@@ -30,18 +31,25 @@ internal static class StatusWording
         var diagnosis = report.Diagnosis;
         if (report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident))
         {
-            return LeadWithDataEvidence(incident.Sentence, diagnosis);
+            var namesRollback = incident.Cause.Definition == ClusterCauses.RolledBack;
+            return namesRollback ? incident.Sentence : LeadWithDataEvidence(incident.Sentence, diagnosis);
         }
 
         var finding = diagnosis.MostUrgent ?? FindNotice(diagnosis) ?? diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info);
         return finding?.Summary;
     }
 
-    /// <summary>Puts a consistency violation before the headline of an incident. It is not a fault, so no incident names it.</summary>
-    public static string LeadWithDataEvidence(string headline, Diagnosis diagnosis) =>
-        diagnosis.MostUrgent is { IsAboutData: true, IsFault: false, Cause: { } cause }
-            ? $"The cluster {cause.PresentTense}. {headline}"
-            : headline;
+    /// <summary>Puts a consistency violation or a rollback before an incident's headline, which names only ongoing faults.</summary>
+    public static string LeadWithDataEvidence(string headline, Diagnosis diagnosis)
+    {
+        if (diagnosis.MostUrgent is { IsAboutData: true, IsFault: false, Cause: { } cause })
+        {
+            return $"The cluster {cause.PresentTense}. {headline}";
+        }
+
+        var rollback = diagnosis.Findings.FirstOrDefault(finding => finding.IsRollback);
+        return rollback is null ? headline : $"{rollback.Headline}. {headline}";
+    }
 
     public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, IsNotice: true };
 

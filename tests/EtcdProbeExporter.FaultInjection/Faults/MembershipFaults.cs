@@ -159,6 +159,12 @@ internal static class MembershipFaults
         await Task.Delay(TimeSpan.FromSeconds(3)); // Let more writes happen after the snapshot.
         var bump = cluster.Members.All(m => m.Release.Name != "3.4") && context.Random.Next(2) == 0;
         context.FaultLog.Write(bump ? "restoring with a revision bump" : "restoring without a revision bump");
+        if (!bump)
+        {
+            // The page is not required, because new writes can pass the few lost revisions before the next status probe.
+            context.FaultLog.AllowedPages.Add("EtcdDataRolledBack");
+        }
+
         var finish = await context.FaultLog.InjectAsync(
             [.. cluster.Members.Select(
                 m => context.CreateEffect(m, StateSets.Unreachable) with { IsRequired = false, Quorum = QuorumStatus.Unknown })],

@@ -29,7 +29,7 @@ internal sealed class AgreementChecker(TimeSpan detectionTime)
     private static readonly HashSet<string> AlertsBeyondCheck =
     [
         "EtcdWatchStalled", "EtcdWatchStarved", "EtcdLeaseFailing", "EtcdProbeDiskSlow",
-        "EtcdFrequentLeaderChanges", "EtcdConsistencyViolation", "EtcdSnapshotSendFailing",
+        "EtcdFrequentLeaderChanges", "EtcdConsistencyViolation", "EtcdDataRolledBack", "EtcdSnapshotSendFailing",
         "EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeInternalError", "EtcdProbeConfigRefused",
     ];
 

@@ -37,6 +37,23 @@ internal static class ClusterRestore
         await etcd.WaitForLeaderAsync();
     }
 
+    /// <summary>Restarts all members without their data, as when a volume is not mounted.</summary>
+    /// <param name="etcd">The cluster.</param>
+    /// <param name="downtime">How long the members stay down.</param>
+    /// <param name="hasNewToken">Whether they get another token, and therefore another cluster ID.</param>
+    public static async Task RestartEmptyAsync(EtcdCluster etcd, TimeSpan downtime = default, bool hasNewToken = false)
+    {
+        await Task.WhenAll(etcd.Members.Select(member => member.KillAsync()));
+        await Task.Delay(downtime);
+        string[] token = hasNewToken ? ["--initial-cluster-token", $"{Guid.NewGuid():N}"] : [];
+        foreach (var member in etcd.Members)
+        {
+            Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
+            member.ExtraArguments = [.. member.ExtraArguments, .. token];
+            member.Start();
+        }
+    }
+
     /// <summary>Stops all members and restores their data directories. See <see cref="RestoreAsync"/> for the parameters.</summary>
     public static Task RestoreDataAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0) =>
         RestoreDataAsync(etcd, snapshot, _ => revisionBump);

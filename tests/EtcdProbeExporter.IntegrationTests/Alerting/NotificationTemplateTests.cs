@@ -68,6 +68,24 @@ public sealed class NotificationTemplateTests
         });
     }
 
+    [ToolTheory("prometheus-alertmanager")]
+    [InlineData(-3, "Summary of EtcdDataRolledBack.", "Check the volume.")]
+    [InlineData(-1, "m2 is down.", "Start m2.")]
+    public async Task Rollback_leads_after_an_outage_but_does_not_hide_a_later_one(int outageMinute, string title, string step)
+    {
+        var rollback = CreateAlert("EtcdDataRolledBack", "Gone. Do now: Check the volume.", "m2 is down.", step: "");
+        var outage = CreateAlert("EtcdQuorumLost", "No quorum. Do now: Start m2.", "m2 is down.", "Start m2.");
+        var notifications = await NotifyAsync(
+            rollback with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
+            outage with { StartsAt = DateTime.UtcNow.AddMinutes(outageMinute) });
+
+        notifications.Values.Should().AllSatisfy(notification =>
+        {
+            notification.Title.Should().Be($"etcd prod: {title}");
+            notification.Text.Should().StartWith($"Do now: {step}").And.Contain("Check the volume.");
+        });
+    }
+
     [ToolFact("prometheus-alertmanager")]
     public async Task Slack_title_links_to_the_status_page() =>
         (await NotifyAsync(CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink.Should()

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.IntegrationTests.Membership;
 using EtcdProbeExporter.IntegrationTests.Support;
 using Xunit.Abstractions;
 
@@ -9,8 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Connections;
 /// <summary>Tests that the exporter recovers whenever a new client with the same credentials would.</summary>
 public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
 {
-    private const string RestoreMessage = "cluster restored from a snapshot";
-
     private readonly TestCertificates _authority = new();
 
     [EtcdTheory]
@@ -128,7 +127,7 @@ public sealed class SecuredRecoveryTests(ITestOutputHelper output) : IDisposable
             m => after.Failures(m, "put", "timeout") - available.Failures(m, "put", "timeout") < 3, "the third probe must succeed");
         after.Violations.Should().Be(0);
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
-        exporter.Log.Split('\n').Should().ContainSingle(line => line.Contains(RestoreMessage, StringComparison.Ordinal));
+        exporter.Log.Split('\n').Should().ContainSingle(line => RestoreTests.IsRestoreLogged(line));
     }
 
     /// <summary>Starts a cluster with authentication enabled. Returns it with the flags that identify root and the probe user.</summary>

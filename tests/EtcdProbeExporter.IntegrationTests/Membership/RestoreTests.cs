@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Load;
 using EtcdProbeExporter.IntegrationTests.Support;
 using Xunit.Abstractions;
 
@@ -25,6 +26,10 @@ public sealed class RestoreTests(ITestOutputHelper output)
         return rows;
     }
 
+    /// <summary>The message depends on whether new writes have passed the old revision when the exporter first sees the members.</summary>
+    internal static bool IsRestoreLogged(string log) => log.Contains("cluster revision went back", StringComparison.Ordinal)
+        || log.Contains("cluster restarted with a new raft log", StringComparison.Ordinal);
+
     [EtcdTheory]
     [MemberData(nameof(RestoreCases))]
     [Trait("EachRelease", "yes")]
@@ -36,12 +41,16 @@ public sealed class RestoreTests(ITestOutputHelper output)
         await using var recorder = ScrapeRecorder.Start(exporter);
         var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var snapshot = await ClusterRestore.SaveSnapshotAsync(etcd);
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", times: 50);
+        var written = await etcd.GetRevisionAsync();
         await exporter.EventuallyAsync(
-            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot");
+            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3
+                && s.Text.Samples("etcd_probe_member_revision").Any(revision => revision.Value >= written),
+            "the exporter has seen the writes that follow the snapshot");
 
         await ClusterRestore.RestoreAsync(etcd, snapshot, bumpRevision ? 1_000_000_000 : 0);
         await Condition.EventuallyAsync(
-            () => Task.FromResult(exporter.Log.Contains("cluster restored from a snapshot", StringComparison.Ordinal)),
+            () => Task.FromResult(IsRestoreLogged(exporter.Log)),
             TimeSpan.FromSeconds(60),
             "the restore is logged");
         var restored = await exporter.EventuallyAsync(
@@ -50,11 +59,12 @@ public sealed class RestoreTests(ITestOutputHelper output)
                 etcd.Members.All(
                     m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore");
 
-        output.WriteLine(exporter.Log.Split('\n').First(l => l.Contains("cluster restored", StringComparison.Ordinal)));
+        output.WriteLine(exporter.Log.Split('\n').First(IsRestoreLogged));
         after.Violations.Should().Be(0, exporter.Log);
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
         using var page = await exporter.GetAsync("/");
-        (await page.Content.ReadAsStringAsync()).Should().Contain("restored at");
+        (await page.Content.ReadAsStringAsync()).Should().Contain(bumpRevision ? "new raft log at" : "its revision went back");
+        after.ClusterMetric("rollbacks_total").Should().Be(bumpRevision ? 0 : 1);
     }
 
     [EtcdFact]
@@ -81,8 +91,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
 
         after.Violations.Should().Be(0, exporter.Log);
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
-        exporter.Log.Split('\n').Count(l => l.Contains("cluster restored from a snapshot", StringComparison.Ordinal)).Should()
-            .Be(1, exporter.Log);
+        exporter.Log.Split('\n').Count(IsRestoreLogged).Should().Be(1, exporter.Log);
     }
 
     [EtcdFact]

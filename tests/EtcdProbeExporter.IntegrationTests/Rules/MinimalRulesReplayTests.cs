@@ -4,11 +4,20 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
-/// <summary>Tests the warnings of rules/minimal.yml. <see cref="PagingScorecardTests"/> covers its pages.</summary>
+/// <summary>Tests the cases of rules/minimal.yml that <see cref="PagingScorecardTests"/> has no recording for.</summary>
 [Trait("Bound", "cpu")]
 public sealed class MinimalRulesReplayTests
 {
     private const string Unreachable = """etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="unreachable"}""";
+
+    [ToolFact(Tools.OldestPromtool)]
+    [Trait("Run", "quick")]
+    public async Task Rule_tests_pass()
+    {
+        var output = await Promtool.TestRulesAsync(Promtool.Oldest, Path.Combine(Promtool.TestsDirectory, "minimal", "minimal.test.yml"));
+
+        output.Should().Contain("SUCCESS");
+    }
 
     [ToolTheory(Tools.NewestPromtool)]
     [InlineData("1 1 1 1 1 1 1 0", true)] // A member that keeps crashing responds once in two minutes.

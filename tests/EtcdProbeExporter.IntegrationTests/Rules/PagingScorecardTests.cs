@@ -18,7 +18,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
-    private const string PreviousRelease = "f4a12430";
+    private const string PreviousRelease = "21e9f8f0";
 
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
@@ -32,7 +32,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public static TheoryData<string> Scenarios { get; } = [.. ScorecardRow.All.Select(row => row.Scenario)];
 
     public static TheoryData<string> Outages { get; } =
-        [.. ScorecardRow.All.Where(row => row.Page is not null).Select(row => row.Scenario)];
+        [.. ScorecardRow.All.Where(row => row.PagedInEarlierReleases).Select(row => row.Scenario)];
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
@@ -90,7 +90,6 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         }
     }
 
-    /// <summary>The minimal rules cannot tell a denied user from failing reads, so the page may have another name.</summary>
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
     [Trait("Run", "quick")]
@@ -112,6 +111,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
         var deadline = ReadPublishedFirstPage(row) + Recording.ScrapeInterval;
         pages.Should().Contain(page => page.After <= deadline).And.OnlyContain(page => page.After > TimeSpan.Zero);
+        var namedDeadline = TimeSpan.FromSeconds(row.Page.DeadlineSeconds) + Recording.ScrapeInterval;
+        pages.Should().Contain(page => page.Name == row.MinimalPage && page.After <= namedDeadline);
         pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
     }
 
@@ -129,14 +130,22 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         var alerts = await RecordingReplay.RunAsync(
             Deployment.OneExporter.SelectSeries(recording), recording.Duration, RecordingReplay.GetFullRules(_directory.FullName));
 
-        if (row.Page is null)
+        if (!row.PagedInEarlierReleases)
         {
             alerts.Should().NotContain(alert => alert.Pages);
         }
         else
         {
-            alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page.DeadlineSeconds);
+            alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds);
         }
+    }
+
+    [ToolFact(Tools.NewestPromtool)]
+    public async Task Cluster_that_shrinks_to_two_voters_warns()
+    {
+        var alerts = await ReplayAsync(ScorecardRow.Get("member-removed"), [Deployment.OneExporter]);
+
+        alerts[Deployment.OneExporter].Should().Contain(alert => alert.Name == "EtcdFaultToleranceExhausted");
     }
 
     public void Dispose() => _directory.Delete(recursive: true);

@@ -15,6 +15,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     private static readonly RequiredPage NotMonitored = new("EtcdClusterNotMonitored", 195, "Check etcd first", ChangesMember);
     private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 45, "log output|Start member|disk", DisruptsMember);
     private static readonly RequiredPage WritesStall = new("EtcdEndpointWriteStalled", 180, "disk", ChangesMember);
+    private static readonly RequiredPage RolledBack = new("EtcdDataRolledBack", 45, "volume is mounted", ChangesMember);
 
     public static IReadOnlyList<ScorecardRow> All { get; } =
     [
@@ -59,6 +60,20 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             Exceptions = { [Deployment.Sidecars] = null },
         },
+        new("single-member-returns-empty", "A single member returns without its data after 8s", RolledBack)
+        {
+            MustNotFire = "^(?!EtcdDataRolledBack)",
+            PagedInEarlierReleases = false,
+        },
+        new("three-return-empty", "Three members return without their data after 8s", RolledBack)
+        {
+            MustNotFire = "^(?!EtcdDataRolledBack)",
+            PagedInEarlierReleases = false,
+        },
+        new(
+            "single-member-keeps-crashing",
+            "A single member is down for 15s of every 35s",
+            new("EtcdWriteErrorBudgetBurn", 180, "report|log", DisruptsMember)),
         new("no-space", "The database reaches its quota", new("EtcdAlarmNoSpace", 30, "database", ChangesMember)),
         new("hung-disk-during-defragmentation", "A defragmenting follower's disk hangs", HungDisk with { DeadlineSeconds = 150 })
         {
@@ -86,6 +101,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             new("EtcdProbeExporterMisconfigured", 45, "grant-permission .*/etcd-probe/", ChangesMember))
         {
             MustNotFire = "EtcdCluster|EtcdEndpoint|EtcdQuorumLost|EtcdNoLeader|EtcdFaultToleranceExhausted|BudgetBurn",
+            MinimalPage = "EtcdClusterReadsFailing", // The minimal rules cannot tell a denied user from failing reads.
         },
 
         new("calm", "No fault"),
@@ -95,6 +111,11 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("one-member-down", "The leader is killed and stays down") { MustWarn = "EtcdEndpointDown" },
+        new("member-removed", "One of three members is removed") { MustWarn = "EtcdEndpointDown" },
+        new("compaction-and-replacement", "The history is compacted, and a follower is replaced") { MustNotFire = AnyAlert },
+        new("single-member-restart", "A single member is down for 15s, once") { MustNotFire = AnyAlert },
+        new("new-cluster-id", "A single member returns empty, with a new cluster ID") { MustNotFire = AnyAlert },
+        new("restore-with-revision-bump", "Three members are restored with a revision bump") { MustNotFire = AnyAlert },
         new("one-member-frozen", "A follower is frozen"),
         new("defragmentation", "A defragmentation blocks a follower for 30s"),
         new("rolling-defragmentation", "Defragmentations block each member for 60s, 38s apart, the leader last")
@@ -131,6 +152,12 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 
     /// <summary>The only other alerts that page with one exporter, or null if the row does not limit them.</summary>
     public string[]? OtherPages { get; init; }
+
+    /// <summary>The alert that must page with rules/minimal.yml.</summary>
+    public string? MinimalPage { get; init; } = Page?.Alert;
+
+    /// <summary>Whether the scenario also pages with an older exporter or older rules.</summary>
+    public bool PagedInEarlierReleases { get; init; } = Page is not null;
 
     public string? MustWarn { get; init; }
 

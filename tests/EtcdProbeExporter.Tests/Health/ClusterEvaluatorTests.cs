@@ -67,7 +67,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
             .Mention("term 7 → 2", "revision 270 → 36", "at least 234");
         state.Violations.Should().BeEmpty();
         state.SplitBrain.State.Should().Be(SplitBrainState.None);
-        _sequence.Lines.Should().ContainMatch($"*cluster restored from a snapshot*cluster=prod what=\"{state.Restores[0].Restore}*");
+        _sequence.Lines.Should().ContainMatch($"*cluster revision went back*cluster=prod what=\"{state.Restores[0].Restore}*");
     }
 
     [Fact]

@@ -87,6 +87,7 @@ public sealed class MetricContractTests
         "etcd_probe_cluster_quorum_size gauge etcd_cluster",
         "etcd_probe_cluster_failure_tolerance gauge etcd_cluster",
         "etcd_probe_cluster_member_mismatch gauge etcd_cluster,kind",
+        "etcd_probe_cluster_rollbacks_total counter etcd_cluster",
         "etcd_probe_consistency_violations_total counter etcd_cluster,kind",
         "etcd_probe_exporter_build_info gauge version,revision",
         "etcd_probe_exporter_config_last_reload_successful gauge ",

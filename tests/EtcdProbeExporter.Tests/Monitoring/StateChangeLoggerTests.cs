@@ -74,7 +74,7 @@ public sealed class StateChangeLoggerTests : IDisposable
 
         LogState(1, changes: changes).Should().Equal(
             "level=warn msg=\"cluster ID changed\" logger=Health cluster=prod before=ab after=cd",
-            "level=warn msg=\"cluster restored from a snapshot; earlier writes are no longer verified\" logger=Health "
+            "level=error msg=\"cluster revision went back\" logger=Health "
                 + "cluster=prod what=\"term 7 → 2, revision 270 → 36, at least 234 revisions lost\"",
             "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=lost_write what=\"first detail\"",
             "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=term_regression what=\"second detail\"");

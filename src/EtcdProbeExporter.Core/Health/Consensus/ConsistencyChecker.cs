@@ -263,7 +263,8 @@ internal sealed record ConsistencyViolation(ViolationKind Kind, string Descripti
 }
 
 /// <summary>
-/// A restore of the whole cluster from a snapshot. The terms and revisions are the highest ones seen before and after the restore.
+/// A restart of the whole cluster with the same ID and another raft log. A restore from a snapshot and a start with empty data directories
+/// look the same. The terms and revisions are the highest ones seen before and after the restart.
 /// </summary>
 internal sealed record SnapshotRestore(ulong TermBefore, ulong TermAfter, long RevisionBefore, long RevisionAfter)
 {
@@ -272,6 +273,9 @@ internal sealed record SnapshotRestore(ulong TermBefore, ulong TermAfter, long R
     /// when the restore bumps it.
     /// </summary>
     public long? LostRevisions => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
+
+    /// <summary>Whether the revision went back, so that acknowledged writes are gone and their revisions will be used again.</summary>
+    public bool IsRollback => LostRevisions is not null;
 
     /// <summary>Formats the restore for display, as in <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
     public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → {RevisionAfter}{(LostRevisions is { } lost ? $", at least {lost} revisions lost" : "")}";

@@ -79,7 +79,7 @@ internal sealed class RegressionDetector
 
             _regressed.Clear();
         }
-        else if (_regressed.Count >= (view.QuorumSize ?? (_baselines.Count / 2) + 1))
+        else if (HasQuorumRegressed(view))
         {
             return (CreateRestore(), violations);
         }
@@ -119,6 +119,19 @@ internal sealed class RegressionDetector
         var lostEntries = -indexDelta;
         var lostRevisions = -revisionDelta;
         return lostEntries > (long)previous.RaftAppliedIndex / 2 || lostRevisions < lostEntries / 2;
+    }
+
+    private bool HasQuorumRegressed(ClusterView view)
+    {
+        var quorumSize = view.QuorumSize ?? (_baselines.Count / 2) + 1;
+        if (_regressed.Count >= quorumSize)
+        {
+            return true;
+        }
+
+        // An exporter may probe fewer members than a quorum. If they have a leader, a quorum shares their log.
+        var haveAllRegressed = _regressed.Count > 0 && _regressed.Count == _baselines.Count;
+        return haveAllRegressed && _regressed.Values.All(sample => sample.Status.HasLeader);
     }
 
     private bool IsAfterRestore(StatusSample sample) => _restoredAt is not { } restoredAt || sample.SentAt >= restoredAt;

@@ -100,14 +100,14 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
 
             if (response.Message.TTL > 0)
             {
-                _held = held with { Term = metadata.Term, RenewedAt = sentAt, Ttl = TimeSpan.FromSeconds(response.Message.TTL) };
+                _held = held with { Header = metadata, RenewedAt = sentAt, Ttl = TimeSpan.FromSeconds(response.Message.TTL) };
                 return result;
             }
 
             _held = null;
             var now = time.Now();
             var isWithinTtl = now - held.RenewedAt.Monotonic < held.Ttl && time.GetUtcNow() - held.RenewedAt.Utc < held.Ttl;
-            if (metadata.ClusterId == held.ClusterId && isWithinTtl)
+            if (isWithinTtl && IsSameHistory(held.Header, metadata))
             {
                 _anomalies = _anomalies with { ExpiredEarlyAt = now };
                 return result with
@@ -142,7 +142,7 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
             return result;
         }
 
-        _held = new HeldLease(response.Message.ID, metadata.ClusterId, metadata.Term, sentAt, TimeSpan.FromSeconds(response.Message.TTL));
+        _held = new HeldLease(response.Message.ID, metadata, sentAt, TimeSpan.FromSeconds(response.Message.TTL));
         return null;
     }
 
@@ -159,15 +159,15 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
         }
 
         // GrantedTTL is 0 if the lease does not exist. TTL cannot be used for this, because it can be negative for a lease that exists.
-        if (response.Message.GrantedTTL == 0 || metadata.ClusterId != abandoned.ClusterId)
+        if (response.Message.GrantedTTL == 0 || !IsSameHistory(abandoned.Header, metadata))
         {
             _abandoned = null;
             _anomalies = _anomalies with { OverdueSince = null };
         }
-        else if (metadata.Term > abandoned.Term)
+        else if (metadata.Term > abandoned.Header.Term)
         {
             // A new leader resets every lease to its full TTL (etcd server/lease/lessor.go: Promote).
-            _abandoned = abandoned with { Term = metadata.Term, RenewedAt = (time.Now(), time.GetUtcNow()) };
+            _abandoned = abandoned with { Header = metadata, RenewedAt = (time.Now(), time.GetUtcNow()) };
             _anomalies = _anomalies with { OverdueSince = null };
         }
         else
@@ -176,12 +176,16 @@ internal sealed class LeaseKeeper(ClusterIdVerifier verifier, string endpoint, P
         }
     }
 
+    /// <summary>A cluster that was replaced or rolled back lost its leases with the rest of its data, which is not an expiry.</summary>
+    private static bool IsSameHistory(ResponseMetadata earlier, ResponseMetadata current) =>
+        current.ClusterId == earlier.ClusterId && current.Term >= earlier.Term && current.Revision >= earlier.Revision;
+
     /// <summary>A lease as of its latest renewal.</summary>
     /// <param name="RenewedAt">
     /// When the renewal request was sent, which is a lower bound for when etcd renewed the lease. Both clocks are recorded because the
     /// monotonic clock stops while the host is suspended.
     /// </param>
-    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (Instant Monotonic, DateTimeOffset Utc) RenewedAt, TimeSpan Ttl);
+    private sealed record HeldLease(long Id, ResponseMetadata Header, (Instant Monotonic, DateTimeOffset Utc) RenewedAt, TimeSpan Ttl);
 
     /// <param name="ExpiredEarlyAt">When a lease was found to be gone before its TTL had elapsed.</param>
     /// <param name="OverdueSince">When the abandoned lease was first found to be overdue.</param>

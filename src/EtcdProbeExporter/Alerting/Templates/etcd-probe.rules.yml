@@ -380,6 +380,20 @@ groups:
         first_steps:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
+      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID. The counter starts at 0.
+      - alert: EtcdDataRolledBack
+        expr: |-
+          max by (${cluster_labels}) (increase(etcd_probe_cluster_rollbacks_total{${probe_selector}}[1h])) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: etcd cluster has lost data.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour. The writes after that revision are gone.
+            Do now: ${explained_step_or_default}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete any data directory or backup."
       # Active alarms, with the name and node of the member if it is probed.
       - record: etcd_member:etcd_probe_member_alarm:info
         expr: |-
@@ -443,12 +457,13 @@ groups:
               or 0 * etcd_probe_cluster_incident_open{${probe_selector}}
               or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
           ))
-      # An isolated exporter underestimates the failure tolerance.
+      # A cluster of one or two never tolerates a failure, so it counts only for a week after it had more voting members. Any exporter of the job
+      # may have seen those, because a drained node replaces exporters too. An isolated exporter underestimates the failure tolerance.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
           max by (${cluster_labels}) (
             etcd_probe_cluster_failure_tolerance{${probe_selector}} == 0
-              and on (${exporter_labels}) etcd_probe_cluster_members{${probe_selector},role="voter"} > 2
+              and on (${job, cluster_labels}) max_over_time(etcd_probe_cluster_members{${probe_selector},role="voter"}[7d]) > 2
               unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated"}
           )
         for: 5m
@@ -461,7 +476,7 @@ groups:
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "Repair the unavailable member. Do not restart or upgrade any other member until it is back."
+          otherwise: "Repair the unavailable member, or add a removed one again. Do not restart or upgrade any other member until it is back."
       - alert: EtcdSplitBrain
         role: ticket
         expr: |-

@@ -7,7 +7,7 @@ internal enum CauseKind
     General,
 
     /// <summary>
-    /// Evidence that the members' data differs or that data was lost. It ranks above all other causes, and no step for another cause
+    /// Evidence that the members' data differs or is inconsistent. It ranks above all other causes, and no step for another cause
     /// starts, stops or restarts a member meanwhile.
     /// </summary>
     Data,

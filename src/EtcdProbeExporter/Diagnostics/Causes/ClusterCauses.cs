@@ -101,6 +101,14 @@ internal static class ClusterCauses
         Kind = CauseKind.Data,
     };
 
+    // The kind is not Data, because the members agree. A restore must go on with starting the remaining members.
+    public static readonly Cause RolledBack = new("rolled_back", AlertCatalog.DataRolledBack, RemediationAction.Investigate)
+    {
+        RequiredEvidence = "The whole cluster restarted at a lower revision, and kept its ID.",
+        PresentTense = "went back to an earlier revision",
+        PastTense = "went back to an earlier revision",
+    };
+
     /// <summary>
     /// All cluster causes. The order is not a priority, except that <see cref="Cause.FromRecordedFault"/> uses the first cause with a given
     /// alert for a fault that was recorded without a cause. The list must follow the fields, which are initialized in declaration order.
@@ -108,7 +116,7 @@ internal static class ClusterCauses
     public static IReadOnlyList<Cause> All { get; } =
     [
         QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
-        SplitBrainSuspected, ConsistencyViolated, ExporterMisconfigured,
+        SplitBrainSuspected, ConsistencyViolated, RolledBack, ExporterMisconfigured,
     ];
 
     /// <summary>Returns whether one observation proves the cause, however brief it was.</summary>

@@ -67,7 +67,7 @@ internal static class FaultRows
         new("learner-never-catches-up", Advises("catching_up m3", by: 310)),
         new("flapping", AdvisesOnce("silent m2", by: 10), HasIncident("silent m2")),
         new("a-million-keys-deleted", AdvisesOnce("nothing_applied", by: 10), IsOverSoon),
-        new("restored-from-a-snapshot", Mentions("restored", by: 15), IsOverSoon),
+        new("restored-from-a-snapshot", Advises("rolled_back", by: 20), HasIncident("rolled_back"), NeverSays("snapshot")),
     ];
 
     /// <summary>Faults that come with evidence for a wrong cause.</summary>

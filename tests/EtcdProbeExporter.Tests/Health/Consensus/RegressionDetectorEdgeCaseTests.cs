@@ -110,6 +110,20 @@ public sealed class RegressionDetectorEdgeCaseTests
     }
 
     [Theory]
+    [InlineData(2, true)]
+    [InlineData(0, false)]
+    public void Only_probed_member_shows_a_restore_once_it_has_a_leader(ulong leader, bool isRestore)
+    {
+        var context = new ClusterViewContext { MemberList = TestMembers.MemberList(3) };
+        _detector.Evaluate(ClusterView.Create([.. Endpoints(5, (1, 7, 270, 250))], context));
+        var endpoint = Endpoints(10, (1, 2, 9, 36)).Single();
+        var sample = endpoint.Probes.Sample! with { Status = TestMembers.Status(1, leader, 2, 9, revision: 36) };
+        var view = ClusterView.Create([endpoint with { Probes = endpoint.Probes with { Sample = sample } }], context);
+
+        (_detector.Evaluate(view).Restore is not null).Should().Be(isRestore);
+    }
+
+    [Theory]
     [InlineData(5.005, 0)]
     [InlineData(5.01, 2)]
     public void Sample_requested_before_the_previous_response_arrived_is_ignored(double at, int violations)

@@ -18,9 +18,10 @@ public sealed class LeaseKeeperTests : IAsyncLifetime
     private LeaseKeeper _keeper = null!;
     private TimeSpan _timeout;
     private ulong _term = 2;
+    private long _revision = 3;
     private long _granted;
 
-    private ResponseHeader Header => new() { ClusterId = 1, MemberId = 2, RaftTerm = _term, Revision = 3 };
+    private ResponseHeader Header => new() { ClusterId = 1, MemberId = 2, RaftTerm = _term, Revision = _revision };
 
     public async Task InitializeAsync()
     {
@@ -77,6 +78,18 @@ public sealed class LeaseKeeperTests : IAsyncLifetime
         _time.Advance(5 * Second);
         _keeper.TimeSinceEarlyExpiry.Should().Be(5 * Second);
         (await KeepAliveAsync()).Failure.Should().BeNull("a new lease is granted");
+    }
+
+    [Fact]
+    public async Task Lease_that_is_lost_in_a_rollback_is_replaced_without_a_failure()
+    {
+        await KeepAliveAsync();
+        await KeepAliveAsync(); // Abandons the first lease.
+        _leases.Clear();
+        _revision = 1;
+
+        (await KeepAliveAsync()).Failure.Should().BeNull();
+        _keeper.TimeSinceEarlyExpiry.Should().BeNull();
     }
 
     [Fact]

@@ -1,0 +1,120 @@
+# Cases for minimal.yml that no recording covers.
+rule_files: [../../minimal.yml]
+evaluation_interval: 15s
+tests:
+  - name: 'EtcdDiskStalled fires for a hung member, and not for an idle cluster in the same job'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",cluster="busy",instance="a"}', values: '0+9x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",cluster="busy",instance="a",le="+Inf"}', values: '0+9x20' }
+      - { series: 'etcd_server_has_leader{job="etcd",cluster="busy",instance="a"}', values: '1x20' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",cluster="busy",instance="b"}', values: '5x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",cluster="busy",instance="b",le="+Inf"}', values: '5x20' }
+      - { series: 'etcd_server_has_leader{job="etcd",cluster="busy",instance="b"}', values: '1x20' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",cluster="idle",instance="c"}', values: '5x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",cluster="idle",instance="c",le="+Inf"}', values: '5x20' }
+      - { series: 'etcd_server_has_leader{job="etcd",cluster="idle",instance="c"}', values: '1x20' }
+    promql_expr_test:
+      - eval_time: 4m
+        expr: 'count by (instance) (ALERTS{alertname=~"EtcdDiskStalled",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{instance="b"}', value: 1 }
+  - name: 'The disk warnings fire only for the slow member'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",le="0.008"}', values: '0x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",le="0.032"}', values: '0x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",le="0.064"}', values: '0+100x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="slow",le="+Inf"}', values: '0+100x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="fast",le="0.008"}', values: '0+100x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="fast",le="0.032"}', values: '0+100x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="fast",le="0.064"}', values: '0+100x50' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="fast",le="+Inf"}', values: '0+100x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="slow",le="0.008"}', values: '0x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="slow",le="0.032"}', values: '0x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="slow",le="0.064"}', values: '0+100x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="slow",le="+Inf"}', values: '0+100x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="fast",le="0.008"}', values: '0+100x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="fast",le="0.032"}', values: '0+100x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="fast",le="0.064"}', values: '0+100x50' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="fast",le="+Inf"}', values: '0+100x50' }
+    promql_expr_test:
+      - eval_time: 12m
+        expr: 'count by (alertname, severity, instance) (ALERTS{alertname=~"EtcdWalFsyncSlow|EtcdBackendCommitSlow",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{alertname="EtcdWalFsyncSlow",severity="warning",instance="slow"}', value: 1 }
+          - { labels: '{alertname="EtcdBackendCommitSlow",severity="warning",instance="slow"}', value: 1 }
+  - name: 'One of two exporters dies, which warns and does not page'
+    interval: 15s
+    input_series:
+      - { series: 'up{job="kv-probe",instance="a"}', values: '1x40' }
+      - { series: 'etcd_probe_exporter_build_info{job="kv-probe",instance="a"}', values: '1x40' }
+      - { series: 'up{job="kv-probe",instance="b"}', values: '1x4 0x35' }
+      - { series: 'etcd_probe_exporter_build_info{job="kv-probe",instance="b"}', values: '1x4 stale' }
+      - { series: 'up{job="other",instance="c"}', values: '0x40' }
+    promql_expr_test:
+      - eval_time: 7m
+        expr: 'count by (alertname, instance) (ALERTS{alertname=~".+",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{alertname="EtcdProbeExporterDown",instance="b"}', value: 1 }
+  - name: 'The only exporter dies, which warns once, also after its target disappears'
+    interval: 15s
+    input_series:
+      - { series: 'up{job="kv-probe",instance="a"}', values: '1x4 0x25 stale' }
+      - { series: 'etcd_probe_exporter_build_info{job="kv-probe",instance="a"}', values: '1x4 stale' }
+    promql_expr_test:
+      - eval_time: 7m
+        expr: 'count by (instance) (ALERTS{alertname=~"EtcdProbeExporterDown",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{instance="a"}', value: 1 }
+      - eval_time: 14m
+        expr: 'count by (instance) (ALERTS{alertname=~"EtcdProbeExporterDown",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{}', value: 1 }
+  - name: 'An alarm keeps firing while its members crash, and resolves after it is disarmed'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_member_alarm{etcd_cluster="prod",alarm="NOSPACE"}', values: '1 1 stale _x19 1 1 stale' }
+      - { series: 'etcd_probe_member_alarm{etcd_cluster="prod",alarm="CORRUPT"}', values: '1 1 stale _x19 1 1 stale' }
+    promql_expr_test:
+      - eval_time: 0s
+        expr: 'count by (alertname) (ALERTS{alertname=~"EtcdAlarm.*",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{alertname="EtcdAlarmNoSpace"}', value: 1 }
+          - { labels: '{alertname="EtcdAlarmCorrupt"}', value: 1 }
+      - eval_time: 5m15s
+        expr: 'count by (alertname) (ALERTS{alertname=~"EtcdAlarm.*",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{alertname="EtcdAlarmNoSpace"}', value: 1 }
+          - { labels: '{alertname="EtcdAlarmCorrupt"}', value: 1 }
+      - eval_time: 12m
+        expr: 'count by (alertname) (ALERTS{alertname=~"EtcdAlarm.*",alertstate="firing"})'
+        exp_samples: []
+  - name: 'After a calm hour, writes that keep failing page, and three short elections do not'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put"}', values: '0+3x280' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="connect"}', values: '0x240 1+1x39' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="restarted",operation="put"}', values: '0+3x280' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="restarted",operation="put",reason="connect"}', values: '0x240 2x3 4x3 6x31' }
+    promql_expr_test:
+      - eval_time: 1h3m30s
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdWriteErrorBudgetBurn",alertstate="firing"})'
+        exp_samples: []
+      - eval_time: 1h5m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdWriteErrorBudgetBurn",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="prod"}', value: 1 }
+  - name: 'EtcdDataRolledBack fires once for two exporters, and resolves after an hour'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_rollbacks_total{etcd_cluster="prod",instance="a"}', values: '0x3 1x260' }
+      - { series: 'etcd_probe_cluster_rollbacks_total{etcd_cluster="prod",instance="b"}', values: '0x3 1x260' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="prod"}', value: 1 }
+      - eval_time: 1h2m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
+        exp_samples: []

@@ -1,0 +1,45 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+
+namespace EtcdProbeExporter.Tests.Probing;
+
+public sealed class MemberTrackerTests
+{
+    private const ulong OldCluster = 1;
+    private const ulong NewCluster = 2;
+
+    private readonly ClusterIdentity _identity = new();
+
+    [Fact]
+    public void Status_from_the_old_cluster_is_dropped_once_the_only_endpoint_reports_a_new_one()
+    {
+        var member = AddMemberOfOldCluster("a:2379");
+
+        member.RecordIds(NewCluster, memberId: 9);
+
+        member.Sample.Should().BeNull();
+    }
+
+    [Fact]
+    public void Member_that_stays_in_the_old_cluster_keeps_its_status()
+    {
+        var first = AddMemberOfOldCluster("a:2379");
+        var second = AddMemberOfOldCluster("b:2379");
+        var survivor = AddMemberOfOldCluster("c:2379");
+
+        first.RecordIds(NewCluster, memberId: 8);
+        second.RecordIds(NewCluster, memberId: 9);
+
+        _identity.Id.Should().Be(NewCluster);
+        survivor.Sample.Should().NotBeNull();
+    }
+
+    private MemberTracker AddMemberOfOldCluster(string endpoint)
+    {
+        _identity.Add(endpoint);
+        var member = new MemberTracker(endpoint, _identity, new EndpointKindDetector(endpoint, static (_, _) => { }));
+        member.RecordStatus(new StatusSample(endpoint, TestMembers.Status(1, 1, cluster: OldCluster), At(1), At(2)));
+        return member;
+    }
+}
