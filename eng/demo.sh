@@ -42,8 +42,8 @@ install_packages etcd-server:etcd etcd-client:etcdctl curl:curl util-linux:setsi
 cd "$root"
 read -ra exporter <<<"${EXPORTER_PROGRAM:-}" # The tests pass the command line of a prebuilt exporter.
 if [ ${#exporter[@]} = 0 ]; then
-  log_step "building the exporter"
-  dotnet build src/EtcdProbeExporter -c Release -v quiet
+  log_step "building the exporter, which takes about a minute the first time"
+  with_progress building dotnet build src/EtcdProbeExporter -c Release -v quiet -p:RunAnalyzers=false
   exporter=(dotnet "$root/src/EtcdProbeExporter/bin/Release/net10.0/etcd-probe-exporter.dll")
 fi
 

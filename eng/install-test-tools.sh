@@ -49,7 +49,7 @@ allow_skipping() {
 }
 # Debian 12 includes promtool in the prometheus package, and later releases package it separately.
 { install_packages "${packages[@]}" && install_packages promtool:promtool; } || allow_skipping
-[ ${#required[@]} = 0 ] || "$root/eng/fetch-tools.sh" "${required[@]}"
-"$root/eng/fetch-tools.sh" "${optional[@]}" || { [ $? = 2 ] && allow_skipping; } || exit 1
+[ ${#required[@]} = 0 ] || with_progress downloading "$root/eng/fetch-tools.sh" "${required[@]}"
+with_progress downloading "$root/eng/fetch-tools.sh" "${optional[@]}" || { [ $? = 2 ] && allow_skipping; } || exit 1
 # The API server tests look for helm next to kubectl.
 [[ ! -x $root/artifacts/helm/helm || ! -d $kubernetes/bin ]] || ln -sf ../../helm/helm "$kubernetes/bin/helm"

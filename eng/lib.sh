@@ -9,6 +9,26 @@ warn() { printf 'warning: %s\n' "$*" >&2; }
 
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
+# with_progress ACTIVITY COMMAND...: runs COMMAND, and prints a line to stderr every 15 seconds, so that a quiet one does not look hung.
+with_progress() {
+  local activity=$1 reporter code=0
+  shift
+  (
+    started=$SECONDS due=15
+    # Background jobs ignore Ctrl+C, so this one ends when its script does.
+    while sleep 1 && kill -0 $$ 2>/dev/null; do
+      if ((SECONDS - started >= due)); then
+        printf '    still %s (%ds)\n' "$activity" "$due"
+        due=$((due + 15))
+      fi
+    done
+  ) >&2 &
+  reporter=$!
+  "$@" || code=$?
+  kill "$reporter" 2>/dev/null || true
+  return "$code"
+}
+
 can_become_root() { [ "$(id -u)" = 0 ] || { command -v sudo >/dev/null && { sudo -n true 2>/dev/null || sudo -v; }; }; }
 
 as_root() {
@@ -20,6 +40,10 @@ as_root() {
     die "cannot run '$*': root or sudo is required"
   fi
 }
+
+apt_install() {
+  as_root apt-get update -qq && as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
+} 2>&1
 
 # install_packages PACKAGE:COMMAND...: installs each PACKAGE whose COMMAND is missing, without starting its services. Returns 1,
 # with a warning, if this user or this system cannot install packages.
@@ -42,8 +66,7 @@ install_packages() {
     created_policy=1
   fi
   local failed=0 output
-  output=$(as_root apt-get update -qq 2>&1 \
-    && as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" 2>&1) || failed=1
+  output=$(with_progress "installing packages" apt_install "${missing[@]}") || failed=1
   [ -z "$created_policy" ] || as_root rm -f $policy
   [ $failed = 0 ] || { printf '%s\n' "$output" >&2; die "could not install ${missing[*]}"; }
 }

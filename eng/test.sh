@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Installs the test dependencies, builds, and runs the unit tests, the rule tests and the quick integration tests on etcd 3.5.
+# Installs the test dependencies, builds, and runs the unit tests, a sample of the rule tests and the quick integration tests on etcd 3.5.
 # It lists the tests that it skips because a tool or a permission is missing. With CI=true, a skipped test fails the run.
 # The last line of output is 'N passed, N failed[, N skipped]'.
-#   ./eng/test.sh --all [RELEASE...]    run the analyzers, all randomized cases, all integration tests (against the native binary) and
+#   ./eng/test.sh --all [RELEASE...]    run the analyzers, all randomized cases, all rule and integration tests (against the native binary) and
 #                                       one fault-injection trial, and repeat the release-dependent tests on each etcd RELEASE
 #                                       (only the quick ones on a RELEASE that is neither first nor last)
 #   ./eng/test.sh --release RELEASE     run only the release-dependent integration tests, on that etcd release
@@ -57,7 +57,7 @@ esac
 dotnet build "${build[@]}" -c Release -v quiet &
 build_pid=$!
 "$root/eng/install-test-tools.sh" "${tools[@]}" # Runs in the foreground because sudo may prompt for a password.
-wait "$build_pid"
+with_progress building wait "$build_pid"
 
 failed=0
 # run NAME PROJECT FILTER [ARG...]: runs tests and writes NAME.trx. The file NAME.started shows that results are expected.
@@ -72,10 +72,10 @@ run() {
 }
 # The unit tests simulate tens of thousands of cluster histories. Without these GC settings, collection takes as long as the tests.
 run_unit() { DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000 verbosity=minimal run "$1" "$unit" "$2"; }
-# Most tests wait in real time. The CPU-bound tests do not depend on timing, so they run meanwhile at the lowest priority.
+# start_cpu_bound_tests FILTER NICENESS: most tests wait in real time, so the CPU-bound ones run meanwhile at a lower priority.
 start_cpu_bound_tests() {
   (
-    niceness=19 hang_timeout=30m code=0
+    niceness=$2 hang_timeout=30m code=0
     run_unit unit-cpu Bound=cpu || code=1
     run integration-cpu "$integration" "Bound=cpu&$1" -- xUnit.MaxParallelThreads=2 || code=1
     exit $code
@@ -84,7 +84,7 @@ start_cpu_bound_tests() {
 }
 finish_cpu_bound_tests() {
   step "waiting for the CPU-bound tests"
-  wait "$cpu_bound_pid" || failed=1
+  with_progress "running the CPU-bound tests" wait "$cpu_bound_pid" || failed=1
   cat "$results/cpu-bound.log"
 }
 run_releases() {
@@ -105,12 +105,14 @@ summary='0 0 0'
 case $mode in
   quick)
     # Publishing the native binary would take too long, so these tests use the regular build.
-    start_cpu_bound_tests Run=quick
-    run_unit unit 'Bound!=cpu&Run!=all' || failed=1
-    without_recompilation run integration "$integration" 'Run=quick&Bound!=cpu' || failed=1
+    # At the lowest priority, the CPU-bound tests would barely run on a machine that has other work.
+    start_cpu_bound_tests Run=quick 5
+    with_progress "running the unit tests" run_unit unit 'Bound!=cpu&Run!=all' || failed=1
+    with_progress "running the integration tests" \
+      without_recompilation run integration "$integration" 'Run=quick&Bound!=cpu' || failed=1
     finish_cpu_bound_tests
-    step "not run: analyzers, native binary, 90% of randomized cases, 80% of misbehaving-peer cases, fault injection, tests of the test"
-    log_step "tooling, and the integration tests that are not marked as quick; './eng/test.sh --all' runs everything"
+    step "this run sampled the rule tests, the paging scorecard, the randomized cases and the integration tests"
+    log_step "'./eng/test.sh --all' runs all of those, and adds the analyzers, the native binary and fault injection"
     ;;
   release) without_recompilation run_releases ;;
   all)
@@ -118,14 +120,14 @@ case $mode in
     rm -rf "$publish_dir"
     RunAnalyzers=false nice -n 19 "$root/eng/publish.sh" "$publish_dir" & # The build already ran the analyzers.
     publish_pid=$!
-    run_unit unit 'Bound!=cpu' || failed=1
-    if wait "$publish_pid"; then
+    with_progress "running the unit tests" run_unit unit 'Bound!=cpu' || failed=1
+    if with_progress "publishing the native binary" wait "$publish_pid"; then
       export EXPORTER_PROGRAM=$publish_dir/etcd-probe-exporter
     else
       echo "publishing the native binary failed; testing the regular build instead" >&2
       failed=1
     fi
-    start_cpu_bound_tests 'Run!=manual'
+    start_cpu_bound_tests 'Run!=manual' 19
     run integration "$integration" 'Run!=manual&Bound!=cpu&Bound!=machine' || failed=1
     run_releases
     run integration-exclusive "$integration" 'Run!=manual&Bound=machine' || failed=1

@@ -26,7 +26,7 @@ internal sealed class AlertmanagerProcess(RunningProcess process, DirectoryInfo 
             await Condition.EventuallyAsync(
                 async () => process.HasExited
                     ? throw new InvalidOperationException($"Alertmanager exited: {process.Errors}")
-                    : await PlainHttp.TryGetAsync($"http://127.0.0.1:{port}/-/ready", TimeSpan.FromSeconds(5)) is not null,
+                    : await PlainHttp.TryGetAsync($"http://127.0.0.1:{port}/-/ready") is not null,
                 TimeSpan.FromSeconds(60),
                 "Alertmanager is ready");
             return alertmanager;

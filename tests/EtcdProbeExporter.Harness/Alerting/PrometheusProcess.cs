@@ -16,7 +16,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
     {
         _processes = processes;
         _directory = directory;
-        _http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(5) };
+        _http = PlainHttp.CreateClient(port);
     }
 
     public int Port => _http.BaseAddress!.Port;
@@ -90,7 +90,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
             return [.. json.RootElement.GetProperty("data").GetProperty("result").EnumerateArray()
                 .Select(r => double.Parse(r.GetProperty("value")[1].GetString()!, System.Globalization.CultureInfo.InvariantCulture))];
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
+        catch (HttpRequestException)
         {
             return [];
         }

@@ -78,7 +78,7 @@ internal class EtcdCluster : IAsyncDisposable
 
     public async Task MoveLeaderAsync(EtcdMember successor)
     {
-        var id = ulong.Parse((await GetMemberIdAsync(successor))!, CultureInfo.InvariantCulture);
+        var id = ulong.Parse(await GetMemberIdAsync(successor), CultureInfo.InvariantCulture);
         if (await WaitForLeaderAsync() is var leader && leader != successor)
         {
             await EtcdctlAsync(["move-leader", id.ToString("x", CultureInfo.InvariantCulture)], leader.Endpoint);
@@ -183,17 +183,17 @@ internal class EtcdCluster : IAsyncDisposable
         return status.Id is null ? null : status.Revision;
     }
 
-    /// <summary>Returns the decimal ID that a member reports for itself, or null if it does not respond within one second.</summary>
-    public static async Task<string?> GetMemberIdAsync(EtcdMember member)
+    /// <summary>Returns the decimal ID that a member reports for itself.</summary>
+    public static async Task<string> GetMemberIdAsync(EtcdMember member)
     {
-        var status = await GetStatusAsync(member);
-        return status.Id;
+        var status = await WaitForStatusAsync(member);
+        return status.Id!;
     }
 
     /// <summary>Returns the store revision that the leader reports.</summary>
     public async Task<long> GetRevisionAsync()
     {
-        var status = await GetStatusAsync(await WaitForLeaderAsync());
+        var status = await WaitForStatusAsync(await WaitForLeaderAsync());
         return status.Revision;
     }
 
@@ -287,6 +287,10 @@ internal class EtcdCluster : IAsyncDisposable
         return RunningProcess.RunAsync(command[0], command[1..], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
     }
 
+    private static Task<(EtcdMember Member, string? Id, string? Leader, long Revision)> WaitForStatusAsync(EtcdMember member) =>
+        Condition.EventuallyAsync(() => GetStatusAsync(member), status => status.Id is not null, WaitTimeout, $"{member.Name} responds");
+
+    /// <summary>The timeout is short, so that a frozen member does not hold up a poll of all members.</summary>
     private static async Task<(EtcdMember Member, string? Id, string? Leader, long Revision)> GetStatusAsync(EtcdMember member)
     {
         try

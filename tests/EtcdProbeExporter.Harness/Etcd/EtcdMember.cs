@@ -83,7 +83,7 @@ internal sealed class EtcdMember(
         await Process.SignalAsync("STOP");
         await Condition.EventuallyAsync(
             () => Task.FromResult(AllThreadsMatch(Process.Id, status => status.Contains("State:\tT (stopped)", StringComparer.Ordinal))),
-            TimeSpan.FromSeconds(10), "every thread has stopped"); // kill(2) can return before threads on other cores have stopped.
+            Condition.Deadline, "every thread has stopped"); // kill(2) can return before threads on other cores have stopped.
     }
 
     /// <summary>
@@ -129,7 +129,7 @@ internal sealed class EtcdMember(
     public async Task StopAsync()
     {
         await Process.SignalAsync("TERM");
-        await Process.WaitForExitAsync(TimeSpan.FromSeconds(20));
+        await Process.WaitForExitAsync();
         await KillAsync();
     }
 

@@ -19,7 +19,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
     {
         _process = process;
         Port = port;
-        _http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(30) };
+        _http = PlainHttp.CreateClient(port);
     }
 
     public int Port { get; }
@@ -74,7 +74,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
         IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hostsFile = null)
     {
         await using var process = StartProcess(arguments, environment, hostsFile);
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(60));
+        await process.WaitForExitAsync();
         return (process.ExitCode, process.Output, process.Errors);
     }
 
@@ -122,7 +122,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
     /// <summary>Waits for an exporter that is already shutting down and returns its exit code.</summary>
     public async Task<int> WaitForExitAsync()
     {
-        await _process.WaitForExitAsync(TimeSpan.FromSeconds(15));
+        await _process.WaitForExitAsync();
         return _process.ExitCode;
     }
 
@@ -156,7 +156,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
             using var response = await _http.GetAsync("/-/ready");
             return response.IsSuccessStatusCode;
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
+        catch (HttpRequestException)
         {
             return false; // The exporter is not listening yet.
         }

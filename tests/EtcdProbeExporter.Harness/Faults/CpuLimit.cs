@@ -61,7 +61,7 @@ internal static class CpuLimit
         }
 
         public async ValueTask DisposeAsync() =>
-            await Condition.EventuallyAsync(TryRemoveAsync, TimeSpan.FromSeconds(20), $"{directory} is removed");
+            await Condition.EventuallyAsync(TryRemoveAsync, Condition.Deadline, $"{directory} is removed");
 
         private async Task<bool> TryRemoveAsync()
         {

@@ -26,7 +26,7 @@ internal static class SyscallDelay
                 () =>
                     Task.FromResult(
                         strace.HasExited ? throw new InvalidOperationException($"strace exited: {strace.Errors}") : IsTraced(processId)),
-                TimeSpan.FromSeconds(10),
+                Condition.Deadline,
                 "strace attached to every thread");
         }
         catch
@@ -83,7 +83,7 @@ internal static class SyscallDelay
 
             // If the process exited during a delayed call, strace would wait for the rest of the delay.
             await Condition.EventuallyAsync(
-                () => Task.FromResult(strace.HasExited || HasExited(processId)), TimeSpan.FromSeconds(20), "strace has detached");
+                () => Task.FromResult(strace.HasExited || HasExited(processId)), Condition.Deadline, "strace has detached");
             await strace.DisposeAsync();
         }
     }

@@ -11,8 +11,6 @@ namespace EtcdProbeExporter.Harness.Kubernetes;
 /// </summary>
 internal sealed class ExporterPod : IAsyncDisposable
 {
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(20);
-
     private readonly SimulatedContainer _container;
     private readonly RunningProcess _process;
 
@@ -62,7 +60,7 @@ internal sealed class ExporterPod : IAsyncDisposable
         }
     }
 
-    public async Task<string> GetAsync(string path) => await PlainHttp.TryGetAsync($"http://{Address}{path}", RequestTimeout)
+    public async Task<string> GetAsync(string path) => await PlainHttp.TryGetAsync($"http://{Address}{path}")
         ?? throw new InvalidOperationException($"GET {path} failed on {Node.Name}: {_process.Errors}");
 
     public async Task<Scrape> ScrapeAsync() => new(ExpositionText.Parse(await GetAsync("/metrics")));
@@ -76,7 +74,7 @@ internal sealed class ExporterPod : IAsyncDisposable
     private Task WaitUntilReadyAsync(string path) => Condition.EventuallyAsync(
         async () => _process.HasExited
             ? throw new InvalidOperationException($"the exporter exited with code {_process.ExitCode}: {_process.Errors}")
-            : await PlainHttp.TryGetAsync($"http://{Address}{path}", RequestTimeout) is not null,
+            : await PlainHttp.TryGetAsync($"http://{Address}{path}") is not null,
         TimeSpan.FromSeconds(90),
         $"the pod on {Node.Name} is ready");
 

@@ -102,7 +102,7 @@ internal sealed class KubeadmNode(string name, string address, string networkNam
     /// <summary>Returns one of the member's own metrics that has no labels, or null if the member does not respond.</summary>
     public async Task<double?> TryGetEtcdMetricAsync(string metric)
     {
-        var text = await PlainHttp.TryGetAsync($"{EtcdMetricsUrl}/metrics", TimeSpan.FromSeconds(5));
+        var text = await PlainHttp.TryGetAsync($"{EtcdMetricsUrl}/metrics");
         return text?.Split('\n').FirstOrDefault(line => line.StartsWith(metric + " ", StringComparison.Ordinal)) is { } sample
             ? double.Parse(sample[metric.Length..], CultureInfo.InvariantCulture)
             : null;

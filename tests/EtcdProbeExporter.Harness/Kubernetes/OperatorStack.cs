@@ -43,7 +43,7 @@ internal sealed class OperatorStack(PrometheusProcess prometheus, WebhookReceive
     public async Task<IReadOnlyList<string>> GetCriticalAlertsAsync()
     {
         var url = $"http://127.0.0.1:{alertmanagerPort}/api/v2/alerts?filter=severity%3Dcritical";
-        var alerts = JsonNode.Parse(await PlainHttp.TryGetAsync(url, TimeSpan.FromSeconds(10)) ?? "[]")!.AsArray();
+        var alerts = JsonNode.Parse(await PlainHttp.TryGetAsync(url) ?? "[]")!.AsArray();
         return [.. alerts.Select(alert => alert!["labels"]!["alertname"]!.ToString()).Order(StringComparer.Ordinal)];
     }
 }

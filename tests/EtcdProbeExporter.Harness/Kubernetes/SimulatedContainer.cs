@@ -106,7 +106,7 @@ internal sealed partial class SimulatedContainer : IAsyncDisposable
     public async Task<(int ExitCode, string Output, string Errors)> RunAsync(IEnumerable<string> arguments, string? traceFile = null)
     {
         await using var process = Start(arguments, traceFile);
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(60));
+        await process.WaitForExitAsync();
         return (process.ExitCode, process.Output, process.Errors);
     }
 
@@ -116,7 +116,7 @@ internal sealed partial class SimulatedContainer : IAsyncDisposable
         var id = tracer.Id.ToString(CultureInfo.InvariantCulture);
         var child = (await File.ReadAllTextAsync($"/proc/{id}/task/{id}/children")).Trim();
         await RunningProcess.SignalAsync("TERM", child);
-        await tracer.WaitForExitAsync(TimeSpan.FromSeconds(20));
+        await tracer.WaitForExitAsync();
     }
 
     public ValueTask DisposeAsync()

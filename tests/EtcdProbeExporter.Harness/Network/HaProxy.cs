@@ -21,7 +21,7 @@ internal sealed class HaProxy(RunningProcess process, int port) : IAsyncDisposab
             .. members.Select(member => $"server {member.Name} {member.Endpoint}"),
         ]);
         var balancer = new HaProxy(RunningProcess.Start(Tools.Find(Tool)!, ["-db", "-f", file]), port);
-        await Condition.EventuallyAsync(balancer.IsListeningAsync, TimeSpan.FromSeconds(30), "HAProxy listens");
+        await Condition.EventuallyAsync(balancer.IsListeningAsync, Condition.Deadline, "HAProxy listens");
         return balancer;
     }
 

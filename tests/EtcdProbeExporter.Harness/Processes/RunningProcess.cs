@@ -82,6 +82,8 @@ internal sealed class RunningProcess : IAsyncDisposable
                 $"{file} {string.Join(' ', arguments)} exited with code {process.ExitCode}: {process.Output}{process.Errors}");
     }
 
+    public Task WaitForExitAsync() => WaitForExitAsync(Condition.Deadline);
+
     public async Task WaitForExitAsync(TimeSpan timeout)
     {
         using var cancellation = new CancellationTokenSource(timeout);
@@ -132,7 +134,7 @@ internal sealed class RunningProcess : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         Kill();
-        await WaitForExitAsync(TimeSpan.FromSeconds(10));
+        await WaitForExitAsync();
         _process.Dispose();
     }
 

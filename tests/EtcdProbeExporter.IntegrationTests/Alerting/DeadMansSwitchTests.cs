@@ -58,7 +58,7 @@ public sealed class DeadMansSwitchTests
             {
                 await using var amtool = RunningProcess.Start(
                     "amtool", ["--alertmanager.url", $"http://{address}", "alert", "add", name, $"severity={severity}"]);
-                await amtool.WaitForExitAsync(TimeSpan.FromSeconds(10));
+                await amtool.WaitForExitAsync();
                 return amtool.ExitCode == 0;
             }
         }

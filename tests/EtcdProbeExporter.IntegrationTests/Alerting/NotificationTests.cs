@@ -124,7 +124,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
         foreach (var link in (string[])["Status page", "Runbook"])
         {
             var url = Regex.Match(notifications[0].Text, $"(?m)^{link}: (.*)$").Groups[1].Value;
-            (await PlainHttp.TryGetAsync(url, TimeSpan.FromSeconds(10))).Should().NotBeNullOrEmpty(link);
+            (await PlainHttp.TryGetAsync(url)).Should().NotBeNullOrEmpty(link);
         }
 
         bool IsComplete(Notification notification) => notification.Title == $"etcd default: {diagnosis}"

@@ -26,7 +26,7 @@ public sealed class CheckDiskTests : IDisposable
         await using var process = check;
         await using (slow)
         {
-            await check.WaitForExitAsync(TimeSpan.FromSeconds(60));
+            await check.WaitForExitAsync();
         }
 
         check.ExitCode.Should().Be(1);
@@ -52,7 +52,7 @@ public sealed class CheckDiskTests : IDisposable
                 "check-disk reports the hung disk");
         }
 
-        await check.WaitForExitAsync(TimeSpan.FromSeconds(20));
+        await check.WaitForExitAsync();
 
         check.ExitCode.Should().Be(1);
         Directory.GetFiles(_directory).Should().BeEmpty();
@@ -68,7 +68,7 @@ public sealed class CheckDiskTests : IDisposable
             await Condition.EventuallyAsync(
                 () => Task.FromResult(Directory.GetFiles(_directory).Length == 1), TimeSpan.FromSeconds(60), "the test file exists");
             await check.SignalAsync("INT");
-            await check.WaitForExitAsync(TimeSpan.FromSeconds(20));
+            await check.WaitForExitAsync();
         }
 
         (check.ExitCode, check.Output).Should().Be((1, ""));

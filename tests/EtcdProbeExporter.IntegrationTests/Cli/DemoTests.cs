@@ -27,7 +27,7 @@ public sealed class DemoTests
         (await http.GetStringAsync(page)).Should().Contain("<title>PROBLEM");
         demo.HasExited.Should().BeFalse();
         await demo.SignalAsync("TERM");
-        await demo.WaitForExitAsync(TimeSpan.FromSeconds(30));
+        await demo.WaitForExitAsync();
         demo.Output.Should().Contain("cleaning up");
         await http.Invoking(h => h.GetStringAsync(page)).Should().ThrowAsync<HttpRequestException>();
     }

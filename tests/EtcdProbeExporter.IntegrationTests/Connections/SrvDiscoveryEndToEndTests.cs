@@ -64,7 +64,7 @@ public sealed class SrvDiscoveryEndToEndTests
             "unshare",
             ["-m", "sh", "-c", "mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"", resolver, .. command],
             new Dictionary<string, string> { ["ETCDCTL_INSECURE_DISCOVERY"] = insecure, ["ETCDCTL_API"] = "3" });
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(60));
+        await process.WaitForExitAsync();
         return (process.ExitCode == 0, process.Output + process.Errors);
     }
 }

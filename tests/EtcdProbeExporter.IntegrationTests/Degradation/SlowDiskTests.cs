@@ -47,7 +47,7 @@ public sealed class SlowDiskTests
                 await Condition.EventuallyAsync(
                     () => IncidentQueries.GetLatestAsync(exporter),
                     i => i?.Cause.Endpoint == slow.Endpoint, // The state is slow, or stalled if queued fsyncs exceed the timeout.
-                    TimeSpan.FromSeconds(20),
+                    Condition.Deadline,
                     "the incident is about the slow member");
             }
         }

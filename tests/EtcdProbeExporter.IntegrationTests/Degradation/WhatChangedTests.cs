@@ -76,7 +76,7 @@ public sealed class WhatChangedTests
                 return JsonNode.Parse(await status.Content.ReadAsStringAsync())!["clusters"]![0]!;
             },
             condition,
-            TimeSpan.FromSeconds(30),
+            Condition.Deadline,
             description);
     }
 }

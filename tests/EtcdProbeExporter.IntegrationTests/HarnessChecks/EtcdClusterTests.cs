@@ -44,7 +44,7 @@ public sealed class EtcdClusterTests
         (await EtcdCluster.TryGetRevisionAsync(frozen)).Should().BeNull();
         foreach (var other in etcd.Members.Where(m => m != frozen))
         {
-            (await EtcdCluster.TryGetRevisionAsync(other)).Should().NotBeNull();
+            (await EtcdCluster.GetMemberIdAsync(other)).Should().NotBeEmpty();
             (await etcd.EtcdctlAsync(PutCommand, other.Endpoint)).Trim().Should().Be("OK");
         }
 

@@ -26,7 +26,7 @@ public sealed class ContainerTests
         var port = Ports.Next();
         await using var exporter =
             container.Start(["--config.file", "/config/clusters.yml", "--web.listen-address", FormatListenAddress(port)]);
-        using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(5) };
+        using var http = PlainHttp.CreateClient(port);
         var members = etcd.Members;
 
         await WaitForStatesAsync(["healthy", "healthy", "healthy"], "all members are healthy");
@@ -49,7 +49,7 @@ public sealed class ContainerTests
         (await container.RunAsync(["healthcheck", "--web.listen-address", FormatListenAddress(port)])).ExitCode.Should().Be(0);
         exporter.HasExited.Should().BeFalse(exporter.Errors);
         await exporter.SignalAsync("TERM");
-        await exporter.WaitForExitAsync(TimeSpan.FromSeconds(15));
+        await exporter.WaitForExitAsync();
         exporter.ExitCode.Should().Be(0, exporter.Errors);
 
         Task<Scrape> WaitForStatesAsync(string[] states, string description) => Condition.EventuallyAsync(

@@ -44,7 +44,7 @@ public sealed class ProcessLifecycleTests
         await ConnectWhenListeningAsync(port);
 
         await process.SignalAsync("TERM");
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(15));
+        await process.WaitForExitAsync();
         process.ExitCode.Should().Be(0);
     }
 
@@ -136,7 +136,7 @@ public sealed class ProcessLifecycleTests
 
             await process.SignalAsync("TERM");
 
-            await process.WaitForExitAsync(TimeSpan.FromSeconds(15));
+            await process.WaitForExitAsync();
             process.ExitCode.Should().Be(0, process.Errors);
             process.Errors.Should().NotContain("   at ");
         }
@@ -150,7 +150,7 @@ public sealed class ProcessLifecycleTests
         other.Start();
         await using var process = Start(other.LocalEndpoint.ToString()!);
 
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(15));
+        await process.WaitForExitAsync();
 
         process.ExitCode.Should().Be(1);
         var errors = process.Errors.Split('\n').Where(line => line.Contains("level=error", StringComparison.Ordinal))
@@ -167,7 +167,7 @@ public sealed class ProcessLifecycleTests
     {
         await using var process = Start(address);
 
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(15));
+        await process.WaitForExitAsync();
 
         process.ExitCode.Should().Be(1);
         process.Errors.Should().NotContain("   at ").And.Contain("msg=\"failed to listen\"")
@@ -216,7 +216,7 @@ public sealed class ProcessLifecycleTests
     private static async Task<(int ExitCode, string Output, string Errors)> RunShellAsync(string line)
     {
         await using var process = RunningProcess.Start("bash", ["-c", line]);
-        await process.WaitForExitAsync(TimeSpan.FromSeconds(20));
+        await process.WaitForExitAsync();
         return (process.ExitCode, process.Output, process.Errors);
     }
 

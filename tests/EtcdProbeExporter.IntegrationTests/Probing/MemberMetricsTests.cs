@@ -122,7 +122,7 @@ public sealed class MemberMetricsTests
     }
 
     private static Task WaitForMetricAsync(EtcdMember member, string metric, double above) => Condition.EventuallyAsync(
-        async () => ExpositionText.Parse(await PlainHttp.TryGetAsync($"http://{member.Endpoint}/metrics", TimeSpan.FromSeconds(10)) ?? "")
+        async () => ExpositionText.Parse(await PlainHttp.TryGetAsync($"http://{member.Endpoint}/metrics") ?? "")
             .Samples(metric).Any(sample => sample.Value > above),
         TimeSpan.FromSeconds(60),
         $"{metric} of {member.Name} exceeds {above}");

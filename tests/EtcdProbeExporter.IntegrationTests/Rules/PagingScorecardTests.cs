@@ -31,11 +31,19 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     public static TheoryData<string> Scenarios { get; } = [.. ScorecardRow.All.Select(row => row.Scenario)];
 
+    public static TheoryData<string> SampledScenarios { get; } =
+    [
+        .. TestEffort.SelectCases(
+            ScorecardRow.All.Select(row => row.Scenario),
+            "hung-leader-disk", "slow-follower-disk", "two-killed", "split-brain", "three-return-empty", "disk-hiccup",
+            "rolling-restart-of-three"),
+    ];
+
     public static TheoryData<string> Outages { get; } =
         [.. ScorecardRow.All.Where(row => row.PagedInEarlierReleases).Select(row => row.Scenario)];
 
     [ToolTheory(Tools.NewestPromtool)]
-    [MemberData(nameof(Scenarios))]
+    [MemberData(nameof(SampledScenarios))]
     [Trait("Run", "quick")]
     public async Task Scenario_pages_on_time_or_not_at_all(string scenario)
     {
@@ -91,7 +99,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     }
 
     [ToolTheory(Tools.NewestPromtool)]
-    [MemberData(nameof(Scenarios))]
+    [MemberData(nameof(SampledScenarios))]
     [Trait("Run", "quick")]
     public async Task Minimal_rules_page_for_the_same_outages_at_most_one_scrape_later(string scenario)
     {

@@ -15,7 +15,7 @@ internal static class Promtool
     /// Returns the names of the test files. Each file is its own test case, because all of them together exceed the test runner's hang
     /// timeout on a busy machine.
     /// </summary>
-    public static TheoryData<string> GetTestFiles() =>
+    public static IReadOnlyList<string> GetTestFiles() =>
         [.. Directory.GetFiles(TestsDirectory, "*.test.yml").Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
 
     /// <summary>Returns promtool's output, or throws if a test fails.</summary>

@@ -4,14 +4,15 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
 /// <summary>
-/// Runs the rule tests with the oldest supported promtool. A full run uses the files as shipped. Otherwise, each test loads only the rules
-/// that it depends on, which is several times faster.
+/// Runs the rule tests with the oldest supported promtool. A full run uses all files as shipped. Otherwise, only the main test file of each
+/// rule file runs, and each test loads only the rules that it depends on, which is several times faster.
 /// </summary>
 [Trait("Run", "quick")]
 [Trait("Bound", "cpu")]
 public sealed class PromtoolRuleTests
 {
-    public static TheoryData<string> TestFiles { get; } = Promtool.GetTestFiles();
+    public static TheoryData<string> TestFiles { get; } =
+        [.. TestEffort.SelectCases(Promtool.GetTestFiles(), "etcd-probe.test.yml", "etcd-server.test.yml", "etcd-probe-exporter.test.yml")];
 
     [ToolTheory(Tools.OldestPromtool)]
     [MemberData(nameof(TestFiles))]

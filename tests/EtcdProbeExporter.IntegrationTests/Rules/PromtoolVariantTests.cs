@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PromtoolVariantTests
 {
-    public static TheoryData<string> TestFiles { get; } = Promtool.GetTestFiles();
+    public static TheoryData<string> TestFiles { get; } = [.. Promtool.GetTestFiles()];
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(TestFiles))]

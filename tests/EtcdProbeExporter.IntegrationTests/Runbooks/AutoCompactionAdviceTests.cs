@@ -27,7 +27,7 @@ public sealed class AutoCompactionAdviceTests
         await Condition.EventuallyAsync(
             () => Record.ExceptionAsync(() => etcd.EtcdctlAsync(["get", "key", $"--rev={oldRevision}"])),
             error => error?.Message.Contains("has been compacted", StringComparison.Ordinal) == true,
-            TimeSpan.FromSeconds(30),
+            Condition.Deadline,
             "the old revision is compacted");
     }
 

@@ -28,7 +28,7 @@ internal sealed class FirstStepRecorder : IAsyncDisposable
 
     /// <summary>Waits until the current step matches, and returns it.</summary>
     public Task<FirstStep> WaitForAsync(Func<FirstStep, bool> predicate, string description) =>
-        Condition.EventuallyAsync(GetCurrentAsync, predicate, TimeSpan.FromSeconds(45), description);
+        Condition.EventuallyAsync(GetCurrentAsync, predicate, Condition.Deadline, description);
 
     /// <summary>Keeps recording for a number of probe intervals, counted by the serializable reads of a responsive member.</summary>
     public async Task RecordIntervalsAsync(EtcdMember member, int count)

@@ -20,7 +20,7 @@ internal static class IncidentQueries
             () => GetLatestAsync(exporter),
             i => i is { Ended: null } && i.Cause.Endpoint == cause.Endpoint && i.Cause.State == state
                 && i.Sentence.Contains($"{cause.Name} {headlineText}", StringComparison.Ordinal), // The stall location may be added later.
-            TimeSpan.FromSeconds(20),
+            Condition.Deadline,
             $"an incident headline contains: {cause.Name} {headlineText}");
         incident!.Timeline.Should().Contain(e => e.Endpoint == cause.Endpoint && e.After == state);
         return incident;

@@ -30,7 +30,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
         nameof(SecuredClusterTests), nameof(AlarmTests), nameof(LivenessTests), nameof(RunbookMemberTests), nameof(SecretRotationTests),
         nameof(StarvedWatchTests), nameof(CorruptionTests), nameof(MembershipTests), nameof(UpgradeTests), nameof(ProxyOutageTests),
         nameof(ChartTests), nameof(IncidentTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(WatchTests),
-        nameof(RunbookCommandTests), nameof(DiscoveryTests), nameof(ContainerTests), nameof(CheckTests),
+        nameof(RunbookCommandTests), nameof(DiscoveryTests), nameof(ContainerTests), nameof(CheckTests), nameof(RollbackTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

@@ -45,7 +45,7 @@ public sealed class StatusPageTests
                     "--enable-logging=stderr",
                     "--virtual-time-budget=5000", "--dump-dom", $"http://127.0.0.1:{exporter.Port}/",
                 ]);
-            await browser.WaitForExitAsync(TimeSpan.FromSeconds(60));
+            await browser.WaitForExitAsync();
             return (browser.Output, browser.Errors);
         }
         finally
