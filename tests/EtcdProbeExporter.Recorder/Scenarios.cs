@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Load;
@@ -61,10 +63,10 @@ internal static class Scenarios
         // Each of these fires a page that no row of the scorecard requires.
         new("corrupt-alarm", Minutes(1), run => RaiseCorruptAlarmAsync(run.Follower)),
         new("blocked-log-output", Minutes(2), BlockLogOutputAsync),
-        new("database-nearly-full", Minutes(2), run => BulkKeys.PutLargeAsync(run.Etcd.Members[0], count: 92))
+        new("database-nearly-full", Minutes(2), run => GrowDatabaseAsync(run.Etcd, bytes: 19_200_000))
         {
             Members = 1,
-            EtcdArguments = ["--quota-backend-bytes", "100000000"],
+            EtcdArguments = ["--quota-backend-bytes", "20000000"],
         },
         new("disk-nearly-full", Minutes(2), run => run.Disk!.FillAsync(remainingBytes: 8 << 20)) { Members = 1, HasSmallDisk = true },
         new("certificates-expiring", Minutes(5), _ => Task.CompletedTask) { Members = 1, HasExpiringCertificates = true },
@@ -142,6 +144,16 @@ internal static class Scenarios
             await Task.Delay(Seconds(20));
         }
     }
+
+    private static Task GrowDatabaseAsync(EtcdCluster etcd, long bytes) => Condition.EventuallyAsync(
+        async () =>
+        {
+            await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "filler", times: 10, new string('x', 20_000));
+            var statuses = JsonNode.Parse(await etcd.EtcdctlAsync(["endpoint", "status", "-w", "json"]))!;
+            return (long)statuses[0]!["Status"]!["dbSize"]! >= bytes;
+        },
+        Condition.Deadline,
+        "the database has grown");
 
     private static async Task RaiseCorruptAlarmAsync(EtcdMember member)
     {

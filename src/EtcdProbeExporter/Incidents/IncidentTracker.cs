@@ -165,7 +165,10 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// </summary>
     private bool ShouldSplit(Incident incident, DateTimeOffset now)
     {
-        var faults = incident.Faults.Where(f => f.Definition.Specificity != Specificity.Consequence).ToLookup(f => f.Until is null);
+        // A rollback shows only once the members are back, so it belongs to the incident in which they were down.
+        var faults = incident.Faults
+            .Where(f => f.Definition.Specificity != Specificity.Consequence && f.Definition != ClusterCauses.RolledBack)
+            .ToLookup(f => f.Until is null);
         var ongoing = faults[true];
         var resolved = faults[false].ToList();
         return resolved.Count > 0

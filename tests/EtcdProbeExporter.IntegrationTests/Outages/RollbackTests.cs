@@ -65,9 +65,13 @@ public sealed class RollbackTests(ITestOutputHelper output)
         etcd.Members[0].Start();
         etcd.Members[1].Start();
 
-        await exporter.EventuallyAsync(s => s.ClusterMetric("rollbacks_total") == 1, "the rollback is counted");
-        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "start m2 down", "the step starts the last member");
-        (await exporter.GetPageAsync("/")).Should().MatchRegex(@"its revision went back from \d+ to \d+\. m2 is down");
+        await exporter.EventuallyAsync(
+            s => s.ClusterMetric("rollbacks_total") == 1 && etcd.Members.Take(2).All(m => s.State(m) == "healthy"),
+            "the rollback is counted, and two members are healthy");
+
+        // A restored member has no name until it starts.
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "start  down", "the step starts the last member");
+        (await exporter.GetPageAsync("/")).Should().MatchRegex($@"went back from \d+ to \d+\. {etcd.Members[2].Endpoint} is down");
         etcd.Members[2].Start();
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
         (await exporter.ScrapeAsync()).ClusterMetric("rollbacks_total").Should().Be(1);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -44,11 +45,29 @@ public sealed class PagingAlertTests
 
     private static async Task AssertPagesAsync(string name, IEnumerable<string> ruleFiles)
     {
-        var recording = name == "EtcdWatchStalled" ? CreateStalledWatch() : Recording.Load(Recordings[name]);
+        var recording = name switch
+        {
+            "EtcdWatchStalled" => CreateStalledWatch(),
+            "EtcdCertificateExpiring" => MoveCertificatesToEpoch(Recording.Load(Recordings[name])),
+            _ => Recording.Load(Recordings[name]),
+        };
 
         var alerts = await RecordingReplay.RunAsync(Deployment.OneExporter.SelectSeries(recording), recording.Duration, ruleFiles);
 
         alerts.Should().Contain(alert => alert.Name == name && alert.Pages);
+    }
+
+    /// <summary>promtool's clock starts at 0, so the time of the recording is subtracted from the certificates' dates.</summary>
+    private static Recording MoveCertificatesToEpoch(Recording recording)
+    {
+        var lastSuccess = recording.Series.First(one => one.Metric == "etcd_probe_target_success_timestamp_seconds");
+        var recordedAt = double.Parse(lastSuccess.Values[0], CultureInfo.InvariantCulture);
+        return new([.. recording.Series.Select(one => one.Metric.StartsWith("etcd_probe_tls_", StringComparison.Ordinal)
+            ? one with { Values = [.. one.Values.Select(Move)] }
+            : one)]);
+
+        string Move(string value) =>
+            double.TryParse(value, CultureInfo.InvariantCulture, out var date) ? $"{(long)(date - recordedAt)}" : value;
     }
 
     /// <summary>etcd stalls only its watches if it is built with failpoints, so this changes the state in a healthy recording.</summary>

@@ -113,7 +113,11 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("one-member-down", "The leader is killed and stays down") { MustWarn = "EtcdEndpointDown" },
         new("member-removed", "One of three members is removed") { MustWarn = "EtcdEndpointDown" },
         new("compaction-and-replacement", "The history is compacted, and a follower is replaced") { MustNotFire = AnyAlert },
-        new("single-member-restart", "A single member is down for 15s, once") { MustNotFire = AnyAlert },
+        new("single-member-restart", "A single member is down for 15s, once")
+        {
+            // A known false page: the recording has minutes of writes instead of an hour, and 1m scrapes cannot show that the failures ended.
+            Exceptions = { [Deployment.SlowScrapes] = new("EtcdWriteErrorBudgetBurn", 180, "report", DisruptsMember) },
+        },
         new("new-cluster-id", "A single member returns empty, with a new cluster ID") { MustNotFire = AnyAlert },
         new("restore-with-revision-bump", "Three members are restored with a revision bump") { MustNotFire = AnyAlert },
         new("one-member-frozen", "A follower is frozen"),

@@ -209,7 +209,7 @@ public sealed class TimelineEventFactoryTests
         var withCredentialError = Healthy with { CredentialErrors = ["tls.ca_file: empty"] };
 
         FormatEvents(Healthy, Healthy, changes).Should().SatisfyRespectively(
-            e => e.Should().Mention("Restore:", "snapshot", "7 → 2", "270 → 36", "234"),
+            e => e.Should().Mention("Restore:", "went back", "7 → 2", "270 → 36", "234"),
             e => e.Should().Mention("Restore:", "cluster ID", "a to b"),
             e => e.Should().Mention("Violation:", "lost_write", changes.Violations[0].Description));
         SingleEvent(Healthy, withCredentialError).Should().Mention("Configuration:", "unusable", "tls.ca_file: empty");

@@ -58,6 +58,7 @@ public sealed class LogMessageTests
             "123: cluster",
             "124: endpoint cluster error",
             "125: cluster what",
+            "126: cluster what",
             "130: cluster objection error",
             "131: cluster",
             "132: cluster",
