@@ -13,6 +13,9 @@ internal sealed class MassFailureBenchmark(BenchmarkCluster fleet)
 {
     private const string StateMetric = "etcd_probe_endpoint_state";
 
+    /// <summary>eng/benchmark.sh pins this process, and therefore etcd, to the other CPUs.</summary>
+    private const string ExporterCpu = "0";
+
     private static readonly TimeSpan WarmUpDuration = TimeSpan.FromSeconds(10);
 
     /// <summary>The time between two scrapes. The fleet is healthy for one such period and frozen for two.</summary>
@@ -41,8 +44,9 @@ internal sealed class MassFailureBenchmark(BenchmarkCluster fleet)
     {
         var port = Ports.Next();
         await using var file = new ConfigurationFile(fleet.FormatConfiguration(membersPerCluster: 3));
-        await using var process = RunningProcess.Start(binary,
+        await using var process = RunningProcess.Start("taskset",
         [
+            "--cpu-list", ExporterCpu, binary,
             $"--config.file={file.Path}", "--log.level", "error", "--web.listen-address", Invariant($"127.0.0.1:{port}"),
             .. BenchmarkSettings.ExtraFlags,
         ]);

@@ -58,11 +58,13 @@ public sealed class KubernetesMeasurements(ITestOutputHelper output)
         output.WriteLine($"exporter's state at the end: {(await pods[index].ScrapeAsync()).State(cluster.Nodes[index].Etcd)}");
     }
 
-    /// <summary>Measures the probes' effect on a slow follower. The only other writers are its API server and one kubelet.</summary>
+    /// <summary>Measures the probes' effect on the API server of a slow follower, at the write rate of an idle control plane.</summary>
     [MeasurementTheory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Probe_load_on_a_slow_disk(bool withDaemonSet)
+    [InlineData(400, false)]
+    [InlineData(400, true)]
+    [InlineData(1200, false)]
+    [InlineData(1200, true)]
+    public async Task Probe_load_on_a_slow_disk(int fsyncMilliseconds, bool withDaemonSet)
     {
         await using var cluster = await KubeadmCluster.StartAsync();
         var chart = await RenderedChart.RenderAsync();
@@ -75,17 +77,31 @@ public sealed class KubernetesMeasurements(ITestOutputHelper output)
             await cluster.StartOnEachNodeAsync(node => ExporterPod.StartAsync(chart, node));
         }
 
-        cluster.Add(await slow.Etcd.DelayFdatasyncAsync(SlowFsync));
-        foreach (var seconds in (int[])[75, 90]) // The second phase shows the steady state.
-        {
-            var (startedAt, before) = (Stopwatch.GetTimestamp(), await CountEntriesAsync());
-            var ready = await SampleAsync(() => server.RespondsAsync("/readyz", CheckTimeout), startedAt, TimeSpan.FromSeconds(seconds));
-            var rate = (await CountEntriesAsync() - before) / Stopwatch.GetElapsedTime(startedAt).TotalSeconds;
-            var renewals = Describe(kubelet.GetRenewalsSince(startedAt), startedAt);
-            output.WriteLine(FormattableString.Invariant($"{seconds} s: {rate:0.00} entries/s; /readyz: {ready}; Lease: {renewals}"));
-        }
+        cluster.Add(await slow.Etcd.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(fsyncMilliseconds)));
+        var duration = TimeSpan.FromSeconds(60);
+        var startedAt = Stopwatch.GetTimestamp();
+        var entriesBefore = await CountEntriesAsync();
+        var readiness = SampleAsync(() => server.RespondsAsync("/readyz", CheckTimeout), startedAt, duration);
+        await WriteLikeControlPlaneAsync(leader, duration);
+        var rate = (await CountEntriesAsync() - entriesBefore) / Stopwatch.GetElapsedTime(startedAt).TotalSeconds;
+        var ready = await readiness;
+        var renewals = Describe(kubelet.GetRenewalsSince(startedAt), startedAt);
+        output.WriteLine(FormattableString.Invariant($"{rate:0.00} entries/s; /readyz: {ready}; Lease: {renewals}"));
 
         Task<double?> CountEntriesAsync() => healthy.TryGetEtcdMetricAsync("etcd_server_proposals_committed_total");
+    }
+
+    /// <summary>An idle kubeadm cluster of three commits 2.5 proposals a second. One API server and one kubelet send 0.2.</summary>
+    private static async Task WriteLikeControlPlaneAsync(KubeadmNode node, TimeSpan duration)
+    {
+        const double WritesPerSecond = 2.3;
+        var random = new Random(1);
+        var writes = Enumerable.Range(0, (int)(duration.TotalSeconds * WritesPerSecond)).Select(async _ =>
+        {
+            await Task.Delay(duration * random.NextDouble());
+            return await node.TryEtcdctlAsync("put", "/load", "value");
+        });
+        (await Task.WhenAll(writes)).Should().NotContain(false, "the leader and one follower are fast");
     }
 
     private static Dictionary<string, Func<Task<bool>>> CreateChecks(KubeadmNode node, KubeApiServer server, ExporterPod pod)
