@@ -23,7 +23,7 @@ internal static class MetricReference
             | Do watches deliver events? | `etcd_probe_watch_delivery_seconds`, `etcd_probe_failures_total{operation="watch"}` |
             | Does the cluster accept writes? | `etcd_probe_cluster_writable`, `etcd_probe_cluster_success` |
             | What state is this endpoint in? | `etcd_probe_endpoint_state{state}` (see [states.md](states.md)) |
-            | Where is a member stalled? | `etcd_probe_endpoint_stall_info{where}` |
+            | Where is a member stalled? | `etcd_probe_endpoint_stall_info{where}`. To alert on stalls, use [`etcd_probe_endpoint_write_stall_seconds`](states.md#which-metric-to-alert-on). |
             | Which member is the leader, and is leadership stable? | `etcd_probe_cluster_leader_info`, `etcd_probe_cluster_raft_term`, `etcd_probe_cluster_leader_changes_total`, `etcd_probe_cluster_leaderless_seconds_total` |
             | Do all endpoints belong to one cluster with one leader? | `etcd_probe_cluster_split_brain{state}`, `etcd_probe_cluster_cluster_ids`, `etcd_probe_cluster_member_mismatch{kind}` |
             | How many more members can fail? | `etcd_probe_cluster_failure_tolerance`. At 0, the next failure stops writes. A negative value means that quorum is lost. |
@@ -90,12 +90,17 @@ internal static class MetricReference
 
         """;
 
+    /// <summary>The status page rounds a number to one decimal, which would misstate a floor of 0.25.</summary>
+    private static string FormatFloor(Signal signal) => signal is { Unit: SignalUnit.Number, Kind: not SignalKind.Rate }
+        ? FormattableString.Invariant($"{signal.Floor}")
+        : DisplayFormat.FormatSignal(signal, signal.Floor);
+
     private static string FormatSignal(Signal signal)
     {
         var series = signal.Series.Contains('{', StringComparison.Ordinal) ? signal.Series + "}" : signal.Series;
         var factor = FormattableString.Invariant($"{signal.MinFactor}{(signal.CheckIfLower is null ? "" : ", up or down")}");
         return $"| {signal.Name} | `{series}` | "
-            + (signal.Kind == SignalKind.Identity ? "| any change |" : $"{DisplayFormat.FormatSignal(signal, signal.Floor)} | {factor} |");
+            + (signal.Kind == SignalKind.Identity ? "| any change |" : $"{FormatFloor(signal)} | {factor} |");
     }
 
     private static string GetTypeName(MetricDefinition metric) =>

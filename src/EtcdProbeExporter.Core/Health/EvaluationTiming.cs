@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Health;
 /// <summary>Derives the evaluation interval and related time limits from the probe interval and timeout.</summary>
 internal sealed class EvaluationTiming(ProbeConfiguration probe)
 {
-    private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The time between two evaluations.</summary>
     public TimeSpan Interval => probe.Interval.AtMost(MaxInterval);

@@ -22,7 +22,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
 {
     /// <summary>
     /// How long an index must be unchanged to count as stalled. A slow disk causes shorter pauses: with every fsync delayed by 600 ms, the
-    /// raft index advances once every one to two seconds (measured).
+    /// raft index advances once every one to two seconds (measured). <see cref="StallGracePeriod"/> follows this value.
     /// </summary>
     public static readonly TimeSpan MinStallDuration = TimeSpan.FromSeconds(2);
 

@@ -14,8 +14,13 @@ namespace EtcdProbeExporter.Health;
 /// further evidence is the member's metrics, which the first evaluation requests.</param>
 internal readonly record struct StallGracePeriod(TimeSpan WhenStatusResponds, TimeSpan WhenStatusHangs)
 {
-    /// <summary>The upper limit, which allows for two more Status requests or one metrics response.</summary>
-    public static readonly StallGracePeriod Max = new(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(3));
+    /// <summary>
+    /// The upper limit. It covers the time for which an index must be unchanged, and the evaluation that then sees it. That allows for two
+    /// more Status requests or one metrics response.
+    /// </summary>
+    private static readonly TimeSpan MaxDuration = StallEvidence.MinStallDuration + EvaluationTiming.MaxInterval;
+
+    public static readonly StallGracePeriod Max = new(MaxDuration, MaxDuration);
 
     public static StallGracePeriod Create(TimeSpan interval, TimeSpan timeout)
     {

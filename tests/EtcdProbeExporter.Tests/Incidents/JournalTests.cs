@@ -25,6 +25,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("db5184d9", false)]
     [InlineData("15a70532", false)]
     [InlineData("f4a12430", true)]
+    [InlineData("21e9f8f0", true)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded)
     {
         System.IO.File.Copy(

@@ -145,7 +145,7 @@ EtcdLearnerLagging.more_than:
 EtcdDatabaseFillingUp.page:
   share: 95%
   limits: 5% to 99%
-  help: Database size, as a fraction of the quota, that triggers the critical alert.
+  help: Database size, as a fraction of the quota, that triggers the critical alert. The write probes stop at 95%, so a higher value leaves a gap in which nothing pages.
 
 EtcdDatabaseFillingUp.within:
   duration: 4h
