@@ -14,6 +14,9 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
     private const string UnknownCauseStep =
         "Run etcd-probe-exporter check or open the status page. The first step depends on the cause, which both of them report.";
 
+    private const string MissingCommandHint =
+        "If a Kubernetes node has no `etcd-probe-exporter` command, [define it first](Platforms.md#run-the-exporters-commands).";
+
     /// <summary>All pages except the index, ordered by name.</summary>
     public static IReadOnlyList<Runbook> All { get; } =
     [
@@ -28,7 +31,14 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
         var alert = AlertCatalog.All.FirstOrDefault(candidate => candidate.Name == name);
         var blocks = MarkdownParser.Parse(markdown);
         var title = blocks.FirstOrDefault(block => block.Kind == MarkdownBlockKind.Title)?.Lines[0] ?? name;
-        return new Runbook(name, alert, alert?.Summary ?? title, [.. blocks.Where(block => block.Kind != MarkdownBlockKind.Title)]);
+        var content = blocks.Where(block => block.Kind != MarkdownBlockKind.Title).ToList();
+        var firstUse = content.FindIndex(RunsExporter);
+        if (firstUse >= 0)
+        {
+            content.Insert(firstUse + 1, new MarkdownBlock(MarkdownBlockKind.Text, [MissingCommandHint]));
+        }
+
+        return new Runbook(name, alert, alert?.Summary ?? title, content);
     }
 
     /// <summary>
@@ -51,4 +61,7 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
     public string? FindHeading(string anchor) => Blocks
         .Where(block => block.Kind is MarkdownBlockKind.Section or MarkdownBlockKind.Subsection).Select(block => block.Lines[0])
         .FirstOrDefault(heading => MarkdownParser.GetAnchor(heading) == anchor);
+
+    private static bool RunsExporter(MarkdownBlock block) => block.Kind == MarkdownBlockKind.Commands
+        && block.Lines.Any(line => line.StartsWith("etcd-probe-exporter ", StringComparison.Ordinal));
 }

@@ -95,6 +95,13 @@ internal sealed class SimulatedNode : IAsyncDisposable
 
     public Task StopEtcdAsync() => RunAsync($"{Layout.StopCommand}; while pgrep -x etcd; do sleep 0.1; done");
 
+    /// <summary>Makes the kubelet behave as after a reboot without an API server: it applies no change to a manifest.</summary>
+    public Task CutOffKubeletAsync() => RunAsync("touch /run/node/kubelet-cut-off");
+
+    /// <summary>Starts an idle process that crictl lists as a container with this name.</summary>
+    public Task StartContainerAsync(string name) =>
+        RunAsync($"sleep infinity </dev/null >/dev/null 2>&1 & echo $! >/run/node/containers/{name}");
+
     public async Task<bool> IsEtcdRunningAsync() => await RunAsync("pgrep -x etcd || true") != "";
 
     public ValueTask DisposeAsync() => _init.DisposeAsync();

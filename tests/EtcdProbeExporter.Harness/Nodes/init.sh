@@ -8,7 +8,7 @@ shift 3
 
 mount --make-rprivate /
 mount -t tmpfs -o mode=755 tmpfs /run
-mkdir -p /run/node/{bin,upper,work} /run/shared
+mkdir -p /run/node/{bin,containers,upper,work} /run/shared
 mount --bind "$shared" /run/shared
 mount --bind "$etcd" /usr/bin/etcd # The path in Debian's unit.
 for tool in "$@"; do
@@ -17,6 +17,7 @@ for tool in "$@"; do
 done
 ln -s /usr/bin/env /run/node/bin/env
 install "${0%/*}/systemctl.sh" /run/node/bin/systemctl
+install "${0%/*}/crictl.sh" /run/node/bin/crictl
 install "${0%/*}/journalctl.sh" /run/node/bin/journalctl
 
 mount -t overlay -o lowerdir=/etc,upperdir=/run/node/upper,workdir=/run/node/work overlay /etc
@@ -32,19 +33,33 @@ ip link set lo up
 echo ready
 
 # Runs the manifest's command while the manifest exists, and restarts it when the manifest changes or the process exits.
+#
+# A kubelet that has not reached an API server since it started deletes no pod (pkg/kubelet/kubelet.go, deletePod). A container then
+# outlives its manifest, and the old pod blocks its successor until the kubelet restarts. The file kubelet-cut-off selects that behavior.
 set +e
-manifest=/etc/kubernetes/manifests/etcd.yaml logs=/var/log/pods/kube-system_etcd-${name}_0/etcd running='' pid=''
+manifest=/etc/kubernetes/manifests/etcd.yaml logs=/var/log/pods/kube-system_etcd-${name}_0/etcd running='' pid='' pod='' blocked=''
 while sleep 0.2; do
-  wanted=''
-  [ -e /run/node/kubelet-paused ] || wanted=$(cat $manifest 2>/dev/null)
-  if [ "$pid" ] && { [ "$wanted" != "$running" ] || [ ! -e "/proc/$pid" ]; }; then
+  if [ -e /run/node/kubelet-restart ]; then
+    pod='' blocked=''
+    rm /run/node/kubelet-restart
+  fi
+
+  [ ! -e /run/node/kubelet-paused ] || continue
+  wanted=$(cat $manifest 2>/dev/null)
+  if [ -e /run/node/kubelet-cut-off ]; then
+    [ -z "$pod" ] || [ "$wanted" = "$pod" ] || blocked=yes
+  elif [ "$pid" ] && [ "$wanted" != "$running" ]; then
     kill "$pid" 2>/dev/null
     wait "$pid"
-    pid=''
-  elif [ -z "$pid" ] && [ "$wanted" ]; then
+  fi
+
+  pod=$wanted
+  [ -e "/proc/$pid" ] || pid=''
+  if [ -z "$pid$blocked" ] && [ "$wanted" ]; then
     mkdir -p "$logs"
     mapfile -t arguments < <(sed -n 's/^    - --/--/p' <<<"$wanted")
     env -i ETCD_UNSUPPORTED_ARCH=arm64 /usr/bin/etcd "${arguments[@]}" >>"$logs/0.log" 2>&1 &
     pid=$! running=$wanted
+    echo "$pid" >/run/node/containers/etcd
   fi
 done

@@ -26,6 +26,12 @@ case $* in
   'show etcd -p EnvironmentFiles') directive EnvironmentFile | sed -E 's/^-(.*)/EnvironmentFiles=\1 (ignore_errors=yes)/' ;;
   'show etcd -p ExecStart') directive ExecStart | sed -E 's/^(\S+).*/ExecStart={ path=\1 ; argv[]=& ; ignore_errors=no ; pid=0 }/' ;;
   'show etcd -p User') echo "User=$(directive User)" ;;
+  'is-active kubelet') [ ! -e /run/node/kubelet-paused ] ;;
+  'restart kubelet')
+    echo 'restarting the kubelet'
+    touch /run/node/kubelet-restart
+    while [ -e /run/node/kubelet-restart ]; do sleep 0.1; done
+    ;;
   *)
     [ ! -e /run/node/no-unit ] || { echo "Unit etcd.service not found." >&2; exit 5; }
     case $* in

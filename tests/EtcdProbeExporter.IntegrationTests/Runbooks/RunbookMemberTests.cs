@@ -53,8 +53,8 @@ public sealed class RunbookMemberTests
         await node.StopEtcdAsync();
 
         (await leader.PasteAsync(ShowStatus).StopsAsync($"status of endpoint {node.Endpoint}")).Should().Contain($" {leader.Endpoint} ");
-        await cluster.PasteAsync(leader, Restart).StopsAsync($"STOP: http://{node.Endpoint} is unhealthy");
-        await cluster.PasteAsync(leader, $"MEMBER={leader.Name}", Replace).StopsAsync($"STOP: http://{node.Endpoint} is unhealthy");
+        await cluster.PasteAsync(leader, Restart).StopsAsync("STOP: this member is unhealthy");
+        await cluster.PasteAsync(leader, $"MEMBER={leader.Name}", Replace).StopsAsync("STOP: this member is unhealthy");
         await node.RunAsync("mv /var/lib/etcd/default /srv/intact");
         await StartAndExpectAsync(node, "lost its data");
         await node.RunAsync(Wipe);

@@ -26,7 +26,7 @@ public sealed class RunbookOpenShiftTests
     private static string[] HarmlessBlocks =>
     [
         Connect, LogIn, NameMember, ShowSizes, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
-        NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember,
+        NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction,
     ];
 
     [NodeFact]

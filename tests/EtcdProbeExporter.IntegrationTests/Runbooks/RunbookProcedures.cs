@@ -17,6 +17,8 @@ internal static class RunbookProcedures
 
     public static string LogIn => Find("Platforms", "read -rsp");
 
+    public static string ExporterFunction => Find("Platforms", "crictl exec");
+
     public static string Restart => Find("Platforms", "is serving");
 
     public static string NameMember => Find("MemberWillNotStart", "export MEMBER");

@@ -164,7 +164,7 @@ public sealed partial class RunbookRemediationTests
             done
             """)));
         await Task.WhenAll(cluster.Nodes.Select(node => node.StartEtcdAsync()));
-        var readLog = ReadRow("Platforms", "without the API server")[0];
+        var readLog = ReadRow("Platforms", "| kubeadm, RKE2 |")[0];
         await first.WaitUntilAsync($"{readLog} | grep -F '{ReadRow("MemberWillNotStart", "A certificate expired")[0]}'");
 
         await Task.WhenAll(cluster.Nodes.Select(node => node.PasteAsync(RenewCertificates).SucceedsAsync()));

@@ -96,15 +96,18 @@ public sealed class RunbookRestoreTests
     }
 
     [NodeFact(Requirements.Kubernetes)]
-    public async Task Kubeadm_survivor_is_restored_alone_and_every_node_gets_its_member_and_API_server_back()
+    public async Task Rebooted_kubeadm_survivor_is_restored_alone_and_every_node_gets_its_member_and_API_server_back()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm, NodeLayout.Kubeadm, NodeLayout.Kubeadm]);
         var survivor = cluster.Nodes[0];
         await cluster.EtcdctlAsync(survivor, "put known before");
         await Task.WhenAll(cluster.Nodes.Skip(1).Select(node => node.StopEtcdAsync()));
+        await Task.WhenAll(cluster.Nodes.Select(node => node.CutOffKubeletAsync()));
+        await survivor.StartContainerAsync("kube-apiserver");
 
         await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, StopForRestore).SucceedsAsync()));
         await Task.WhenAll(cluster.Nodes.Select(node => node.RunAsync($"test ! -e {ApiServerManifest}")));
+        (await survivor.RunAsync("crictl ps -q --name kube-apiserver")).Should().BeEmpty("its caches must not outlive the restore");
         await cluster.PasteAsync(survivor, CopyDatabase, ShareCopy).SucceedsAsync();
         await cluster.PasteAsync(survivor, UseCopy, $"INITIAL_CLUSTER=m1={survivor.PeerUrl}", Restore).SucceedsAsync();
         await cluster.WaitUntilServingAsync(survivor);

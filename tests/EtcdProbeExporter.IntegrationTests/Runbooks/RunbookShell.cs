@@ -35,7 +35,7 @@ internal sealed class RunbookShell : IDisposable
     /// <summary>The valid arguments of each stubbed program, according to its help or man page.</summary>
     private static readonly Dictionary<string, string> StubUsages = new(StringComparer.Ordinal)
     {
-        ["crictl"] = @"ps -a --name \S+ -q|ps -q --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop (--timeout \d+ )?\w+",
+        ["crictl"] = @"ps -a --name \S+ -q|ps -[aq] --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop (--timeout \d+ )?\w+",
         ["dmesg"] = "-T", // Only root may read the kernel log.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+ \d+",

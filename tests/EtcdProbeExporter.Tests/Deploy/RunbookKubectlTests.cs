@@ -2,16 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>When the exporter runs as a sidecar, the etcd pod has two containers, so kubectl commands must specify one.</summary>
+/// <summary>A member that is down can cut off its node's kubelet, so kubectl may not reach the etcd pod when a runbook needs it.</summary>
 public sealed class RunbookKubectlTests
 {
     [Fact]
-    public void Runbook_commands_for_the_etcd_pod_specify_the_container()
+    public void Runbooks_do_not_reach_the_etcd_pod_through_kubectl()
     {
         var commands = Directory.GetFiles(Path.Combine(Repository.Root, "rules/runbooks"), "*.md")
-            .SelectMany(file => Regex.Matches(File.ReadAllText(file), @"kubectl [^`\n]*\b(?:logs|exec) etcd-\$NODE[^`\n]*"))
+            .SelectMany(file => Regex.Matches(File.ReadAllText(file), @"kubectl [^`\n]*"))
             .Select(m => m.Value).ToList();
 
-        commands.Should().NotBeEmpty().And.OnlyContain(c => Regex.IsMatch(c, @"etcd-\$NODE -c (etcd|etcd-probe-exporter)\b"));
+        commands.Should().NotBeEmpty().And.NotContain(c => Regex.IsMatch(c, @"\b(logs|exec) etcd-\$NODE"));
     }
 }

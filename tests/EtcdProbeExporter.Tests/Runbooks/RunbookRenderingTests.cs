@@ -66,6 +66,15 @@ public sealed class RunbookRenderingTests
         Runbook.Parse("EtcdEndpointDown", ""), new RunbookSubstitutions(new RunbookContext { DoNow = "See MemberWillNotStart." }), "")
         .Should().Contain("<a href=\"MemberWillNotStart\">").And.NotContain("Platforms");
 
+    [Fact]
+    public void Only_a_page_that_runs_the_exporter_says_how_to_get_the_command_on_a_node()
+    {
+        const string Pointer = "\"Run the exporter's commands\"";
+
+        Regex.Replace(FormatText("```\netcd-probe-exporter check\n```", new RunbookContext()), @"\s+", " ").Should().Contain(Pointer);
+        FormatText("```\njournalctl -u etcd-probe-exporter -n 1\n```", new RunbookContext()).Should().NotContain("Platforms");
+    }
+
     [Theory]
     [InlineData("if true; then\n  echo a  # b\nfi")]
     [InlineData("echo a \\\nb")]
