@@ -1,5 +1,5 @@
 # Values for the kube-prometheus-stack chart. See docs/kubernetes.md.
-# Helm replaces lists. If your own values have routes or receivers, merge these entries into them instead of passing this file.
+# Helm replaces lists. For an existing stack, merge these entries into your own values instead, as step 3 there shows.
 
 # The exporter's chart scrapes etcd, so each member would count twice. This also removes the stack's own etcd alerts.
 kubeEtcd:

@@ -40,15 +40,27 @@ public sealed class ChartExampleTests
         var labels = Regex.Match(Page, @"amtool alert add ((?:\w+=\w+ )+)").Groups[1].Value.Trim();
 
         (await FindReceiverAsync(labels)).Should().Be("pager");
+        labels.Should().NotContain("etcd_cluster=prod", "the test page must not share a group with a real incident");
+    }
+
+    [ToolTheory("amtool")]
+    [InlineData("alertname=EtcdQuorumLost severity=critical", "pager")]
+    [InlineData("alertname=KubeAPIDown severity=critical", "team")]
+    [InlineData("alertname=Watchdog", "null")]
+    public async Task Documented_values_for_an_existing_stack_add_the_page_and_keep_its_receiver(string labels, string receiver)
+    {
+        var values = Yaml.ParseDocuments(Regex.Match(Page, "(?s)```yaml\n(.*?)```").Groups[1].Value).Single();
+
+        (await FindReceiverAsync(labels, values)).Should().Be(receiver);
     }
 
     private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
 
-    private static async Task<string> FindReceiverAsync(string labels)
+    private static async Task<string> FindReceiverAsync(string labels, JsonNode? values = null)
     {
         // Helm merges the values into the stack's defaults, which set the root receiver.
-        var config = StackValues["alertmanager"]!["config"]!.DeepClone();
-        config["route"]!["receiver"] = "null";
+        var config = (values ?? StackValues)["alertmanager"]!["config"]!.DeepClone();
+        config["route"]!["receiver"] ??= "null";
         var file = Path.GetTempFileName();
         try
         {

@@ -1,5 +1,5 @@
 # Adds the exporter as a sidecar to kubeadm's etcd static pod. kubeadm reads this file from the --patches directory during init, join and
-# upgrade. An upgrade without --patches regenerates the pod without the exporter.
+# upgrade. An upgrade without --patches regenerates the pod without the exporter. An upgrade fails if the image cannot be pulled.
 metadata:
   annotations:
     kubectl.kubernetes.io/default-container: etcd # for kubectl logs and exec without -c
