@@ -19,8 +19,15 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// <summary>Whether the cluster probe fails only because of the exporter's own user or configuration.</summary>
     public bool IsExporterMisconfigured => Findings.Any(f => f.Cause == ClusterCauses.ExporterMisconfigured);
 
-    /// <summary>Whether clients can write, or null if that is unknown. A misconfigured exporter's failures say nothing about it.</summary>
-    public bool? IsWritable => State.Probes.IsWritable == false && IsExporterMisconfigured ? null : State.Probes.IsWritable;
+    /// <summary>Whether clients can write, or null if that is unknown, as when the exporter is misconfigured or sees no member.</summary>
+    public bool? IsWritable =>
+        State.Probes.IsWritable == false && (IsExporterMisconfigured || UnseenCluster.IsUnseen(State)) ? null : State.Probes.IsWritable;
+
+    /// <summary>
+    /// The diagnosis to export, or null to export this one. The metrics report an <see cref="UnseenCluster"/> as failing, because the rules
+    /// compare the exporters, and must page if none of them reaches a member.
+    /// </summary>
+    public Diagnosis? ForMetrics { get; init; }
 
     /// <summary>The finding that <see cref="FirstStep"/> addresses, or null if there is no step.</summary>
     public Finding? MostUrgent { get; init; }
@@ -63,7 +70,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         // 4. Explain: a slow resource becomes a finding, and its symptoms are marked as consequences. Failures that only the exporter's
         // own configuration causes are no longer reported as an outage.
         var (degradation, attributed) = memory.Degradation.Update(state, observed, memory);
-        var explained = MisconfigurationFinding.Apply(state, attributed);
+        var explained = MisconfigurationFinding.Apply(state, UnseenCluster.DropOutdatedFailures(state, attributed));
 
         // 5. Advise: each finding gets the step of its root cause.
         var findings = SortForDisplay(Advise(explained, state, gate, memory));
@@ -78,13 +85,14 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state);
         var next = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state);
 
-        return new Diagnosis(state, GiveStepToClusterImpacts(findings, urgent?.Step), urgent?.Step)
+        var diagnosis = new Diagnosis(state, GiveStepToClusterImpacts(findings, urgent?.Step), urgent?.Step)
         {
             MostUrgent = urgent,
             MostUrgentFault = fault,
             Problem = urgent is { IsAboutData: true } or { IsRollback: true } ? urgent : problem,
             Memory = next with { Ages = ages, Degradation = degradation, Changes = changes },
         };
+        return UnseenCluster.Apply(diagnosis);
     }
 
     /// <summary>

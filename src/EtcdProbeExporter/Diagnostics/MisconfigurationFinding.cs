@@ -38,7 +38,7 @@ internal static class MisconfigurationFinding
         ];
     }
 
-    private static bool IsFailedClusterProbe(Finding finding) =>
+    public static bool IsFailedClusterProbe(Finding finding) =>
         finding.Cause == ClusterCauses.WritesFailing || finding.Cause == ClusterCauses.ReadsFailing;
 
     private static bool IsOnlyProblem(ClusterState state, IReadOnlyList<Finding> findings)

@@ -21,7 +21,7 @@ internal static class FeatureMetrics
     public static void Publish(ClusterInstruments instruments, ClusterReport report) => instruments.Update(report.State, series =>
     {
         UpdateProbeResults(series, report.State);
-        DiagnosisMetrics.Update(series, report.Diagnosis);
+        DiagnosisMetrics.Update(series, report.Diagnosis.ForMetrics ?? report.Diagnosis);
         IncidentMetrics.Update(series, report);
     });
 

@@ -88,7 +88,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
     private (double? Seconds, DateTimeOffset? LastAcknowledgedAt) GetNotWritableTime(ClusterState state, TimeSpan elapsed)
     {
         var probes = state.Probes;
-        if (probes.IsWritable is not { } writable)
+        if (probes.IsWritable is not { } writable || UnseenCluster.IsUnseen(state))
         {
             return (Cost.NotWritableSeconds, null);
         }

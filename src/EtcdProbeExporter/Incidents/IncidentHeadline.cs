@@ -138,6 +138,17 @@ internal static class IncidentHeadline
             return [$"The problem {(isOngoing ? "is" : "was")} likely the exporter's own user or configuration", unknown];
         }
 
+        var unseen = incident.Faults.LastOrDefault(f => f.Definition == ClusterCauses.Unseen);
+        if (isOngoing && unseen is { Until: null })
+        {
+            return ["The cluster's state is unknown, because no other member has been discovered", "Check it from another node"];
+        }
+
+        if (!isOngoing && unseen is not null && cost.NotWritableSeconds is not > 0)
+        {
+            return [unknown];
+        }
+
         if (cost.NotWritableSeconds is not { } seconds)
         {
             var notProbed = isOngoing ? "Writes are not probed" : "Writes were not probed";

@@ -122,6 +122,11 @@ internal static class TimelineEventFactory
 
     private static IEnumerable<TimelineEvent> GetWritableEvents(ClusterState previous, ClusterState current)
     {
+        if (UnseenCluster.IsUnseen(previous))
+        {
+            yield break;
+        }
+
         if (current.Probes.IsWritable is { } writable && previous.Probes.IsWritable is { } wasWritable && writable != wasWritable)
         {
             var text = writable ? "the cluster is writable again" : "writes fail on all endpoints";

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Changes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
@@ -36,7 +37,7 @@ internal sealed class ClusterDocument
     [Description(
         "True if a write was acknowledged within the last probe interval plus timeout. "
         + "Null if unknown, for example when probe writes are disabled.")]
-    public bool? Writable => State.Probes.IsWritable;
+    public bool? Writable => UnseenCluster.IsUnseen(State) ? _report.Diagnosis.IsWritable : State.Probes.IsWritable;
 
     [Description("Cluster ID in hexadecimal. Null if unknown.")]
     public EtcdId? ClusterId => EtcdId.FromNullable(State.View.MainClusterId);

@@ -43,6 +43,15 @@ internal static class ClusterCauses
         Symptom = SymptomKind.Failure,
     };
 
+    // How the views and incidents present the failed probes of an UnseenCluster.
+    public static readonly Cause Unseen = new(WritesFailing.Name, AlertCatalog.EndpointDown, RemediationAction.Investigate)
+    {
+        PresentTense = "cannot be reached through the only known endpoint",
+        PastTense = "could not be reached through the only known endpoint",
+        Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
+    };
+
     public static readonly Cause ExporterMisconfigured =
         new("exporter_misconfigured", AlertCatalog.ExporterMisconfigured, RemediationAction.Investigate)
         {
@@ -116,7 +125,7 @@ internal static class ClusterCauses
     public static IReadOnlyList<Cause> All { get; } =
     [
         QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
-        SplitBrainSuspected, ConsistencyViolated, RolledBack, ExporterMisconfigured,
+        SplitBrainSuspected, ConsistencyViolated, RolledBack, ExporterMisconfigured, Unseen,
     ];
 
     /// <summary>Returns whether one observation proves the cause, however brief it was.</summary>

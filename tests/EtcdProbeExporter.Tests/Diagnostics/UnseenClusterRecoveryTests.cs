@@ -1,0 +1,35 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Diagnostics;
+
+/// <summary>Tests the moment at which the only configured endpoint first responds.</summary>
+public sealed class UnseenClusterRecoveryTests
+{
+    [Theory]
+    [InlineData(FailureReason.Connect, 9, false)]
+    [InlineData(FailureReason.Timeout, 9, false)]
+    [InlineData(FailureReason.Timeout, 11, true)]
+    [InlineData(FailureReason.NoSpace, 9, true)]
+    internal void Failed_cluster_probe_is_an_outage_unless_it_went_unanswered_before_the_first_response(
+        FailureReason reason, int failedAtSecond, bool isOutage)
+    {
+        var response = new ProbeResult { SentAt = Instant.Origin + TimeSpan.FromSeconds(10) };
+        var failure = ProbeResult.Failed(reason, "failed") with { SentAt = Instant.Origin + TimeSpan.FromSeconds(failedAtSecond) };
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1));
+        endpoint = endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = [response] })] };
+        var state = TestClusters.CreateState([endpoint], writable: false);
+        var probes = state.Probes with { Operations = [new(ProbeOperation.Put, failure, null, TimeSpan.Zero)] };
+
+        var diagnosis = Diagnosis.Diagnose(state with { UsesDiscovery = true, Probes = probes });
+
+        diagnosis.Findings.Any(f => f.Cause == ClusterCauses.WritesFailing).Should().Be(isOutage);
+        diagnosis.Findings.Should().NotContain(f => f.Cause == ClusterCauses.Unseen);
+        diagnosis.IsWritable.Should().Be(isOutage ? false : null);
+    }
+}
