@@ -12,7 +12,8 @@ public sealed partial class ArchitectureTests
     public void Only_the_listed_files_suppress_the_check_for_banned_APIs() =>
         SourceFiles.Where(file => file.Text.Contains("RS0030", StringComparison.Ordinal)).Select(file => Path.GetFileName(file.Path))
             .Should().BeEquivalentTo(
-                "Dialer.cs", "GrpcConnection.cs", "HttpClientFactory.cs", "EndpointMetrics.cs", "ExporterHost.cs", "SystemdWatchdog.cs");
+                "Dialer.cs", "GrpcConnection.cs", "HttpClientFactory.cs", "EndpointMetrics.cs", "ExporterHost.cs", "SystemdWatchdog.cs",
+                "ServerCertificateValidator.cs");
 
     /// <summary>
     /// A file must exist under the given path. A PascalCase name must occur in the C# sources, because it may also be a member, an alert

@@ -31,7 +31,11 @@ internal sealed class TrustAnchors(X509Certificate2Collection? certificates)
     /// certificate in the pool). .NET accepts only self-signed anchors and reports other chains as partial.
     /// </summary>
     public bool IsAnchored(X509Chain? chain) =>
-        chain is not null && certificates is not null
+        chain is not null
         && chain.ChainStatus.All(s => s.Status == X509ChainStatusFlags.PartialChain)
-        && chain.ChainElements.Any(e => certificates.Any(a => a.RawDataMemory.Span.SequenceEqual(e.Certificate.RawDataMemory.Span)));
+        && chain.ChainElements.Any(e => Contains(e.Certificate));
+
+    /// <summary>Returns whether the CA file contains exactly this certificate.</summary>
+    public bool Contains(X509Certificate2 certificate) =>
+        certificates is not null && certificates.Any(anchor => anchor.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
 }

@@ -15,6 +15,9 @@ namespace EtcdProbeExporter.Tests.Etcd.Connection;
 /// </summary>
 public sealed class TrustedCertificatesTests
 {
+    private const string ServerAuth = "1.3.6.1.5.5.7.3.1";
+    private const string ClientAuth = "1.3.6.1.5.5.7.3.2";
+
     [Theory]
     [InlineData("root", null)]
     [InlineData("issuing", null)]
@@ -35,6 +38,26 @@ public sealed class TrustedCertificatesTests
         (handshakeError ?? "no error").Should().Match(error ?? "no error");
     }
 
+    [Theory]
+    [InlineData(true, "127.0.0.1", 0, ServerAuth, "no error")]
+    [InlineData(false, "127.0.0.1", 0, ServerAuth, "*unknown authority* does not chain to a CA in ca.crt")]
+    [InlineData(true, "127.0.0.2", 0, ServerAuth, "*is valid for 127.0.0.2, not 127.0.0.1")]
+    [InlineData(true, "127.0.0.1", -2, ServerAuth, "*has expired or is not yet valid*")]
+    [InlineData(true, "127.0.0.1", 2, ServerAuth, "*has expired or is not yet valid*")]
+    [InlineData(true, "127.0.0.1", 0, ClientAuth, "*lacks the serverAuth*")]
+    public async Task Auto_tls_certificate_is_trusted_only_if_it_is_in_the_CA_file_and_valid(
+        bool isInFile, string address, int shiftDays, string usage, string expected)
+    {
+        using var sibling = CreateAutoTls("127.0.0.1", 0, ServerAuth);
+        using var server = CreateAutoTls(address, shiftDays, usage);
+        var pem = sibling.ExportCertificatePem() + "\n" + (isInFile ? server.ExportCertificatePem() : "");
+        var (credentials, _) = TlsCredentials.Create(new TlsMaterial { Ca = new PemFile("ca.crt", pem) });
+
+        var error = await HandshakeAsync(credentials!, SslStreamCertificateContext.Create(server, [], offline: true));
+
+        (error ?? "no error").Should().Match(expected);
+    }
+
     [Fact]
     public void Key_with_a_different_algorithm_is_reported_as_a_mismatch()
     {
@@ -48,6 +71,22 @@ public sealed class TrustedCertificatesTests
         });
 
         error.Should().Be("tls.key: the private key does not match the certificate in tls.crt (different key type)");
+    }
+
+    /// <summary>Creates a certificate like those of etcd's --auto-tls: self-signed, not a CA, and always with the same subject.</summary>
+    private static X509Certificate2 CreateAutoTls(string address, int shiftDays, string usage)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("O=etcd", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddIpAddress(IPAddress.Parse(address));
+        request.CertificateExtensions.Add(names.Build());
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, true));
+        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, true));
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], false));
+        var middle = DateTimeOffset.UtcNow.AddDays(shiftDays);
+        using var signed = request.CreateSelfSigned(middle.AddDays(-1), middle.AddDays(1));
+        return X509CertificateLoader.LoadPkcs12(signed.Export(X509ContentType.Pkcs12), null, X509KeyStorageFlags.Exportable);
     }
 
     private static X509Certificate2 Sign(string name, X509Certificate2? issuer)
