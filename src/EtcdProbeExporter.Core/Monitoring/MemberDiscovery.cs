@@ -133,12 +133,9 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
     {
         var addresses = new MemberAddresses(list, _filter);
         var configured = probed.Where(p => p.Source == EndpointSource.Configured).ToList();
-        if (addresses.FindUnprobed(configured).Count == 0)
-        {
-            return [];
-        }
-
-        var advertised = list.SelectMany(m => new[] { addresses.FindLoadBalancer(m), addresses.FindOwnAddress(m) });
+        var areAllConfigured = addresses.FindUnprobed(configured).Count == 0;
+        var own = areAllConfigured ? [] : list.Select(addresses.FindOwnAddress);
+        var advertised = list.Select(addresses.FindLoadBalancer).Concat(own);
         return [.. advertised.OfType<EndpointAddress>().Distinct().Where(a => !IsProbed(a, probed) && IsSilent(a, probed))];
     }
 
@@ -174,8 +171,9 @@ internal sealed class MemberDiscovery(ClusterConfiguration cluster)
         var silent = own.FindAll(address => IsSilent(address, probed));
         var mayBeConfigured = silent.Count <= probed.Count(p => IsUnidentified(p, addresses));
         var members = areSilentMembersDown && !mayBeConfigured ? own : own.Except(silent);
+        // A shared address is no member's own, so only its own response shows that it works from here.
         var balancers = addresses.Members.Select(addresses.FindLoadBalancer).OfType<EndpointAddress>()
-            .Where(address => areSilentMembersDown || !IsSilent(address, probed));
+            .Where(address => !IsSilent(address, probed));
 
         var found = balancers.Union(members).Where(address => !IsProbed(address, probed)).ToList();
         var unconfirmed = areSilentMembersDown || mayBeConfigured ? [] : silent;

@@ -341,11 +341,23 @@ public sealed class MemberDiscoveryTests
     }
 
     [Fact]
-    public void Advertised_service_that_is_down_at_startup_is_probed_only_if_the_own_addresses_work()
+    public void Shared_address_of_configured_members_is_probed_once_it_has_responded()
+    {
+        var list = Advertise("http://etcd:2379", "http://mN:2379");
+        _probed.Add(Probed("http://m2:2379", EndpointSource.Configured, member: 2));
+        _probed.Add(Probed("http://m3:2379", EndpointSource.Configured, member: 3));
+        var discovery = CreateDiscovery();
+
+        Update(discovery, list, "etcd").Added.Should().BeEmpty();
+        Update(discovery, list).Added.Select(a => a.Label).Should().Equal("etcd:2379");
+    }
+
+    [Fact]
+    public void Advertised_service_that_has_never_responded_is_not_probed()
     {
         var list = Advertise("http://etcd:2379", "http://mN:2379");
 
-        Update(CreateDiscovery(), list, "etcd").Added.Select(a => a.Label).Should().Equal("etcd:2379", "m2:2379", "m3:2379");
+        Update(CreateDiscovery(), list, "etcd").Added.Select(a => a.Label).Should().Equal("m2:2379", "m3:2379");
         _probed[0] = Probed("http://10.0.0.1:2379", EndpointSource.Configured, member: 1);
         Update(CreateDiscovery(), list, "etcd", "m1", "m2", "m3").Added.Should().BeEmpty();
     }
