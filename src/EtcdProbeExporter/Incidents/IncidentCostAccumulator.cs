@@ -76,6 +76,11 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         return endpoints;
     }
 
+    /// <summary>The cluster probe has nowhere to fail over to then, but it shows that only at its next tick.</summary>
+    private static bool HaveAllEndpointsFailedSince(DateTimeOffset at, ClusterState state) => state.Endpoints.All(endpoint =>
+        endpoint.Traits is { FailsWrites: true, IsOutage: true }
+        && endpoint.Probes.Operations.Any(o => o.Last is { Succeeded: false } last && state.Probes.GetEndTimeUtc(last) > at));
+
     /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
     private static bool HasJustStartedFailing(EvaluationDelta delta, string endpoint) =>
         delta.Events.Any(e => e.Kind == EventKind.State && e.Endpoint == endpoint && !EndpointStateTraits.FailsWritesIn(e.Before));
@@ -99,7 +104,8 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
         var latest = acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue;
         var seconds = Cost.NotWritableSeconds ?? 0;
         var put = probes.GetClusterFailure(ProbeOperation.Put);
-        var isFailing = !writable || (put is { Succeeded: false } failed && probes.GetEndTimeUtc(failed) > latest);
+        var hasClusterPutFailed = put is { } failed && probes.GetEndTimeUtc(failed) > latest;
+        var isFailing = !writable || hasClusterPutFailed || HaveAllEndpointsFailedSince(latest, state);
         if (LastAcknowledgedAt is { } last)
         {
             var next = acknowledged.Where(at => at > last).DefaultIfEmpty(state.TakenAt).Min();
@@ -110,7 +116,9 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
             }
         }
 
-        var outageSince = state.TakenAt - latest <= IncidentTracker.MaxLookback
+        // Puts that are skipped near the quota have no result. Other clients could still write during that time.
+        var werePutsSkipped = puts.Exists(o => o is { Last: null, LastSuccessAtUtc: not null });
+        var outageSince = !werePutsSkipped && state.TakenAt - latest <= IncidentTracker.MaxLookback
             ? latest
             : IncidentTracker.GetFirstSymptomTime(puts, endpointState: null, probes);
         return isFailing ? (seconds + (state.TakenAt - outageSince).TotalSeconds, latest) : (seconds, null);
