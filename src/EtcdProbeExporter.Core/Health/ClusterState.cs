@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
@@ -66,6 +67,9 @@ internal sealed record ClusterState(
 
     /// <summary>The access that the probes need, for the advice after a denied request.</summary>
     public ProbeAccess Access { get; init; } = ProbeAccess.Default;
+
+    /// <summary>The TLS settings, so that no advice asks for one that is already set.</summary>
+    public TlsConfiguration Tls { get; init; } = ClusterConfiguration.Default.Tls;
 
     /// <summary>The fraction of the last few minutes, from 0 to 1, for which the exporter's CPU limit throttled it.</summary>
     public double ThrottledRatio { get; init; }

@@ -35,6 +35,12 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
         _ => true,
     };
 
+    /// <summary>
+    /// Whether the port has not responded since it began to accept connections again. A member serves no clients until it has caught up
+    /// with its peers (etcd server/embed/serve.go waits for ReadyNotify), so its silence shows neither a hang nor a network problem.
+    /// </summary>
+    public bool MayBeStarting => PreviousState == EndpointState.Unreachable && Probes.AcceptsConnections == true;
+
     /// <summary>A cached copy of <see cref="EndpointSnapshot.Metadata"/>, which every cluster view reads many times.</summary>
     public ResponseMetadata? Metadata { get; private init; } = Probes.Metadata;
 

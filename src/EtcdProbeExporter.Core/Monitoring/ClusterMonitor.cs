@@ -209,6 +209,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             DiscoveryProblem = _discovery?.FindProblem(evaluated.View, probes.Endpoints),
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
             Access = ProbeAccess.Create(Cluster.Configuration, Cluster.Credentials.Tls.CommonName),
+            Tls = Cluster.Configuration.Tls,
             CredentialErrors = Cluster.Credentials.Errors,
             ThrottledRatio = Cluster.Pauses.Throttling.GetThrottledFraction(),
         };

@@ -146,6 +146,7 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         {
             Metrics = summary,
             MetricsError = error,
+            HasMetricsUrl = HasMetricsUrl(endpoint.Address),
             Storage = context.GetStorageSamples(endpoint, history),
             Process = endpoint.Kind is EndpointKind.Member or null
                 ? context.GetProcessSample(endpoint, history, target?.HasListener == true)
@@ -196,8 +197,10 @@ internal sealed class MemberMetricsSampler(ClusterContext cluster)
         return target;
     }
 
+    private bool HasMetricsUrl(EndpointAddress address) => address.MetricsUrl is not null || cluster.Configuration.MetricsUrl is not null;
+
     private bool HasListener(EndpointAddress address) =>
-        (address.MetricsUrl is not null || cluster.Configuration.MetricsUrl is not null)
+        HasMetricsUrl(address)
         && (address.Socket is not null || MetricsUrlTemplate.Resolve(cluster.Configuration, address).Port != address.Uri.Port);
 
     /// <summary>The schedule of one endpoint.</summary>

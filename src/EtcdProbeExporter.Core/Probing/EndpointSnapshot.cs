@@ -96,6 +96,9 @@ internal sealed record EndpointSnapshot
     /// <summary>Why <see cref="Metrics"/> is null or has only limits. Null if the fetches work.</summary>
     public MemberMetricsError? MetricsError { get; init; }
 
+    /// <summary>Whether a metrics URL is configured for the endpoint or its cluster.</summary>
+    public bool HasMetricsUrl { get; init; }
+
     /// <summary>Storage samples from the member's own metrics, or null unless the member is stalled or has lost its leader.</summary>
     public StorageSamples? Storage { get; init; }
 

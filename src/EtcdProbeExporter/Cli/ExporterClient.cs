@@ -66,7 +66,7 @@ internal static class ExporterClient
                 return (await response.Content.ReadAsByteArrayAsync(cancellationToken), null, CallOutcome.HttpResponse);
             }
 
-            var hint = response.StatusCode == HttpStatusCode.Unauthorized ? "; set the username and password in --http.config.file" : "";
+            var hint = response.StatusCode == HttpStatusCode.Unauthorized ? DescribeUnauthorized(client) : "";
             var outcome = response.StatusCode == HttpStatusCode.BadRequest ? CallOutcome.ProtocolError : CallOutcome.HttpResponse;
             return (null, $"{url} returned HTTP {(int)response.StatusCode}{hint}", outcome);
         }
@@ -139,6 +139,10 @@ internal static class ExporterClient
             return (null, $"{url} returned an unexpected response; check that the URL points to an etcd-probe-exporter of this version");
         }
     }
+
+    private static string DescribeUnauthorized(HttpClientConfiguration client) => client.User is null
+        ? "; set the username and password in --http.config.file"
+        : "; the username or password was rejected. --http.config.file needs a user from the exporter's basic_auth_users, not an etcd user";
 
     private static SslClientAuthenticationOptions CreateTlsOptions(Uri url, HttpClientConfiguration client)
     {

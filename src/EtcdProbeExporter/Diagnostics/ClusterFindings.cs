@@ -194,12 +194,6 @@ internal static class ClusterFindings
                 member.PeerUrls.Count > 0 ? $"peer URL {string.Join(", ", member.PeerUrls)}" : "");
         }
 
-        if (view.Voters is { Count: 2 } && mismatch.NeverStarted.Count == 0)
-        {
-            yield return CreateNote(
-                AlertCatalog.FaultToleranceExhausted, "the cluster has two voting members, so the failure of either one stops all writes");
-        }
-
         foreach (var endpoint in mismatch.LearnerDisagrees)
         {
             yield return CreateFinding(LatentCauses.LearnerStatusMismatch,

@@ -83,7 +83,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
 
         // 7. Remember: the next evaluation gets what changed when the problem began, the disk stalls, and the state of stages 2 to 4.
         var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state);
-        var next = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state);
+        var next = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state).RecordFacts(state);
 
         var diagnosis = new Diagnosis(state, GiveStepToClusterImpacts(findings, urgent?.Step), urgent?.Step)
         {
@@ -147,6 +147,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
             found.Add(slowRequests);
         }
 
+        found.AddRange(TwoVotersFinding.Evaluate(state, memory.LargerMembership));
         found.AddRange(MemberMetricsFindings.Evaluate(state, memory.Thresholds));
         foreach (var endpoint in state.Endpoints)
         {

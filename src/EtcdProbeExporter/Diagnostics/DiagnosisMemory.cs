@@ -3,6 +3,8 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Diagnostics.Changes;
 using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -40,12 +42,31 @@ internal sealed record DiagnosisMemory(TimeSpan Interval, TimeSpan Timeout)
     /// </summary>
     public ImmutableDictionary<string, Instant> StalledDisks { get; init; } = ImmutableDictionary<string, Instant>.Empty;
 
+    /// <summary>Whether the members had a NOSPACE alarm when any of them last reported its status.</summary>
+    public bool HasNoSpaceAlarm { get; init; }
+
+    /// <summary>The last time that the cluster had more than two voting members, or null if that was not seen.</summary>
+    public LargerMembership? LargerMembership { get; init; }
+
     public FindingAges Ages { get; init; } = FindingAges.None;
 
     /// <summary>The degradations that are being followed, which never lead to a disruptive step.</summary>
     public DegradationTracker Degradation { get; init; } = DegradationTracker.None;
 
     public ChangeTracker? Changes { get; init; }
+
+    /// <summary>Records the facts that a later state no longer shows, because members are down or were removed.</summary>
+    public DiagnosisMemory RecordFacts(ClusterState state)
+    {
+        // The endpoint's state does not tell, because it can already be unreachable while its last status is still current.
+        var hasAlarm = state.View.Members.Any(member => member.Status.Alarms.Any(alarm => alarm.Kind == AlarmKind.NoSpace));
+        var isAlarmUnknown = state.View.Members.Count == 0;
+        return this with
+        {
+            HasNoSpaceAlarm = hasAlarm || (isAlarmUnknown && HasNoSpaceAlarm),
+            LargerMembership = LargerMembership.From(state) ?? LargerMembership,
+        };
+    }
 }
 
 /// <summary>A member for which there has been evidence in every evaluation since <paramref name="Since"/>.</summary>

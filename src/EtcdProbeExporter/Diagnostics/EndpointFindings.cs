@@ -27,6 +27,7 @@ internal static class EndpointFindings
             .. CheckKind(endpoint, state),
             .. CheckState(context),
             .. CheckRecurrence(endpoint, state),
+            .. CheckRestartsDuringAlarm(context),
             .. CheckHash(endpoint, state),
             .. WriteLatencyFinding.Evaluate(endpoint, state, thresholds),
             .. CheckLargeValues(endpoint, state),
@@ -82,7 +83,7 @@ internal static class EndpointFindings
             if (endpoint.State != EndpointState.ApplyStalled || !StallMessages.IsApplyStalledOnAllVoters(state))
             {
                 var (summary, evidence) = Describe(cause, endpoint, state);
-                var stepTemplate = EndpointCauses.FindStepTemplate(cause, endpoint);
+                var stepTemplate = EndpointCauses.FindStepTemplate(cause, context);
                 yield return Finding.CreateFault(cause, label, summary, evidence) with { StepTemplate = stepTemplate };
             }
         }
@@ -113,6 +114,17 @@ internal static class EndpointFindings
                 ? $"{outages}. Its last failure state was {outages.LastState.Label()}"
                 : $"at least {restarts.Exits} restarts within {DisplayFormat.FormatDuration(restarts.LastExitAt - restarts.FirstExitAt)}";
             yield return Finding.Create(cause, endpoint.Label, summary, evidence) with { IsFault = outages.IsFlapping };
+        }
+    }
+
+    /// <summary>No space can be freed on a member that keeps being stopped, so its restarts are reported next to the alarm.</summary>
+    private static IEnumerable<Finding> CheckRestartsDuringAlarm(CauseContext context)
+    {
+        if (context.Endpoint is { State: EndpointState.NoSpace, Restarts.IsRepeated: true } endpoint)
+        {
+            var cause = EndpointCauses.RestartingRepeatedly;
+            var summary = $"{DisplayFormat.FormatEndpoint(endpoint.Probes, context.State.View)} {cause.PresentTense}";
+            yield return Finding.Create(cause, endpoint.Label, summary) with { StepTemplate = UnreachableStep.Find(cause, context) };
         }
     }
 
@@ -241,12 +253,12 @@ internal static class EndpointFindings
                 LeaseProblem.ExpiredEarly => Finding.Create(
                     EndpointCauses.LeaseExpiredEarly,
                     probes.Address.Label,
-                    $"a lease held through {endpointName} expired early, {DisplayFormat.FormatLatency(lease.TimeSinceEarlyExpiry!.Value)} ago",
+                    $"a lease held through {endpointName} expired early, {DisplayFormat.FormatDuration(lease.TimeSinceEarlyExpiry!.Value)} ago",
                     "unless it was revoked manually, other clients may also have lost leases, and locks that they believe they hold"),
                 _ => Finding.Create(
                     EndpointCauses.LeaseNotExpiring,
                     probes.Address.Label,
-                    $"a lease granted through {endpointName} still exists {DisplayFormat.FormatLatency(lease.OverdueDuration!.Value + LeaseProbe.ExpiryGracePeriod)} after it should have expired",
+                    $"a lease granted through {endpointName} still exists {DisplayFormat.FormatDuration(lease.OverdueDuration!.Value + LeaseProbe.ExpiryGracePeriod)} after it should have expired",
                     "locks held by clients that have exited are not released"),
             },
         ];

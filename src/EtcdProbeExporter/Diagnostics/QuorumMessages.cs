@@ -1,6 +1,8 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -16,17 +18,63 @@ internal static class QuorumMessages
         var voters = view.Voters!;
         var responding = view.RespondingVoterCount;
         var quorum = view.QuorumSize;
-        var missing = DescribeMissingVoters(state).ToList();
-        var anyMissing = string.Join(" or ", missing);
-        if (responding < quorum)
+        var anyMissing = string.Join(" or ", DescribeMissingVoters(state));
+        if (responding >= quorum)
         {
-            var verb = responding == 1 ? "responds" : "respond";
-            var needed = quorum - responding == 1 ? anyMissing : $"{quorum - responding} of {string.Join(", ", missing)}";
-            return $"{responding} of {voters.Count} voting members {verb}, and quorum requires {quorum}. Bring back {needed}";
+            return $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. "
+                + $"Check {anyMissing}";
         }
 
-        return $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. "
-            + $"Check {anyMissing}";
+        var verb = responding == 1 ? "responds" : "respond";
+        var count = $"{responding} of {voters.Count} voting members {verb}, and quorum requires {quorum}";
+        var waiting = voters.Where(v => v.IsWaitingForQuorum).Select(v => v.DisplayName).Order(StringComparer.Ordinal).ToList();
+        var needed = quorum - responding - waiting.Count;
+        if (needed <= 0)
+        {
+            return $"{count}. Check {anyMissing}";
+        }
+
+        var absent = Describe(GetMissingVoters(state).Where(v => !v.IsWaitingForQuorum), state);
+        var choice = needed == 1 ? string.Join(" or ", absent) : $"{needed} of {string.Join(", ", absent)}";
+        var running = waiting.Count > 0 ? $". Already started: {string.Join(", ", waiting)}" : "";
+        return $"{count}{running}. Bring back {choice}";
+    }
+
+    /// <summary>Describes how many failures a cluster of this size tolerates while all of its members are healthy.</summary>
+    public static string DescribeSize(ClusterView view)
+    {
+        var voters = view.Voters?.Count;
+        var size = voters == 1 ? "1 voting member" : $"{voters} voting members";
+        var failures = (voters - view.QuorumSize) switch
+        {
+            0 => "no failure",
+            1 => "1 failure",
+            var count => $"{count} failures",
+        };
+        return $"with {size}, the cluster tolerates {failures}";
+    }
+
+    /// <summary>
+    /// Returns whether too few members participate for a quorum, and no request has shown one since they failed. A cluster counts as
+    /// writable for an interval plus a timeout after its last write, so that alone may describe the time before the failure.
+    /// </summary>
+    public static bool IsQuorumInDoubt(ClusterState state)
+    {
+        if (state.View.Voters is not { } voters)
+        {
+            return false;
+        }
+
+        var failed = GetMissingVoters(state).Select(v => v.Endpoint).OfType<EndpointHealth>().ToList();
+        if (failed.Count == 0 || voters.Count - failed.Count >= state.View.QuorumSize)
+        {
+            return false;
+        }
+
+        var failedAt = failed.Max(GetFailureStart);
+        var operations = state.Probes.Endpoints.SelectMany(e => e.Operations).Concat(state.Probes.Operations);
+        return !operations.Any(o =>
+            o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last } && last.EndedAt > failedAt);
     }
 
     /// <summary>
@@ -47,11 +95,7 @@ internal static class QuorumMessages
             var missing = DescribeMissingVoters(state).ToList();
             if (participants < quorum)
             {
-                yield return Finding.CreateFault(
-                    ClusterCauses.FailureToleranceExhausted,
-                    null,
-                    "one more member failure may stop all writes",
-                    $"requests still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable");
+                yield return CreateFaultWithoutVisibleQuorum(state, DisplayFormat.JoinNames(missing));
                 yield break;
             }
 
@@ -64,8 +108,31 @@ internal static class QuorumMessages
         }
     }
 
-    private static IEnumerable<string> DescribeMissingVoters(ClusterState state) => state.View.Voters!
-        .Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader))
+    private static Finding CreateFaultWithoutVisibleQuorum(ClusterState state, string missing)
+    {
+        var cause = ClusterCauses.FailureToleranceExhausted;
+        if (IsQuorumInDoubt(state))
+        {
+            return Finding.CreateFault(cause, null, "quorum may be lost", $"no write has succeeded since {missing} became unavailable");
+        }
+
+        var evidence = $"requests still succeed, although {missing} appear to be unavailable";
+        return Finding.CreateFault(cause, null, "one more member failure may stop all writes", evidence);
+    }
+
+    /// <summary>The state changes only when the requests have failed, which can be a timeout after they were sent.</summary>
+    private static Instant GetFailureStart(EndpointHealth endpoint)
+    {
+        var failures = endpoint.Probes.Operations.Select(o => o.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
+        return failures.Select(failure => failure.SentAt).Append(endpoint.EnteredAt).Min();
+    }
+
+    private static IEnumerable<Voter> GetMissingVoters(ClusterState state) =>
+        state.View.Voters!.Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader));
+
+    private static IEnumerable<string> DescribeMissingVoters(ClusterState state) => Describe(GetMissingVoters(state), state);
+
+    private static IEnumerable<string> Describe(IEnumerable<Voter> voters, ClusterState state) => voters
         .OrderBy(v => v.DisplayName, StringComparer.Ordinal) // The member list is ordered by ID.
         .Select(v => $"{v.DisplayName} ({DescribeAbsence(v, state)})");
 

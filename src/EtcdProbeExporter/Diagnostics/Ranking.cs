@@ -85,6 +85,7 @@ internal static class Ranking
         { IsClusterImpact: true, Level: Severity.Critical } => Urgency.UnexplainedOutage,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { IsSlowness: true } => Urgency.Degradation,
+        { Cause.IsExporterSide: true } when MayAffectPeers(fault, state) => Urgency.RepairExporter,
         { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } } when IsAnyMemberLeaderless(state) =>
             Urgency.ExporterWhileLeaderless,
         { Step.Action: RemediationAction.Investigate or RemediationAction.Wait } => Urgency.Investigate,
@@ -92,7 +93,10 @@ internal static class Ranking
         _ => Urgency.Repair,
     };
 
-    private static bool IsAnyMemberLeaderless(ClusterState state) =>
+    private static bool MayAffectPeers(Finding fault, ClusterState state) =>
+        state.FindEndpoint(fault.Endpoint) is { } endpoint && ConfigurationStep.IsTlsChangedOnMember(fault.Cause!, endpoint.Probes, state);
+
+    public static bool IsAnyMemberLeaderless(ClusterState state) =>
         state.Endpoints.Any(endpoint => endpoint is { State: EndpointState.NoLeader } or { Probes.Status.HasLeader: false });
 
     private static bool BlocksRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state)

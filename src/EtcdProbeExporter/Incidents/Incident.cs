@@ -67,6 +67,9 @@ internal sealed record Incident
     [Description("Number of events dropped from the middle of a long timeline.")]
     public int EventsLeftOut { get; init; }
 
+    /// <summary>Whether the last successful write may predate the loss of quorum. It is not written to the journal or the API.</summary>
+    internal bool IsQuorumInDoubt { get; init; }
+
     /// <summary>The duration of the incident, or its duration so far.</summary>
     [JsonIgnore]
     public TimeSpan Duration => TimeSpan.FromSeconds(DurationSeconds);

@@ -201,8 +201,8 @@ internal static class IncidentHeadline
             return [isOngoing ? "Some writes fail, and others succeed" : "Some writes failed, and others succeeded"];
         }
 
-        // Several members may be a quorum, and the cluster probe takes up to one timeout to show that writes have stopped.
-        if (isOngoing && failing.Count > 1 && worst is not null)
+        // The quorum may need the failing members, and the cluster probe takes up to one timeout to show that writes have stopped.
+        if (isOngoing && (failing.Count > 1 || incident.IsQuorumInDoubt) && worst is not null)
         {
             return [DescribeEndpointOutage(incident, worst, isWorstFailing, lasting)];
         }

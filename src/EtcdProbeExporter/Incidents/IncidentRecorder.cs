@@ -83,6 +83,7 @@ internal sealed class IncidentRecorder(
             {
                 Stop("the cluster's endpoints were replaced in the configuration");
                 _writes = default;
+                _memory = _memory with { HasNoSpaceAlarm = false, LargerMembership = null };
                 _recentWrites.Clear();
             }
 

@@ -117,7 +117,11 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         var isFirst = !IsOpen;
         var previous = isFirst ? OpenIncident(state, delta, faults) : Incident!;
         var costs = new IncidentCostAccumulator(previous.Cost, isFirst ? null : LastAcknowledgedAt).Update(state, delta, isFirst);
-        var incident = ExtendIncident(previous, state.TakenAt, delta, faults) with { Cost = costs.Cost };
+        var incident = ExtendIncident(previous, state.TakenAt, delta, faults) with
+        {
+            Cost = costs.Cost,
+            IsQuorumInDoubt = QuorumMessages.IsQuorumInDoubt(state),
+        };
         var next = this with
         {
             PreviousIncident = null,

@@ -1,5 +1,6 @@
 using System.Globalization;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
@@ -12,7 +13,7 @@ internal static class MissingMetricsNotes
     private const int MaxNotes = 3;
     private const int MaxNames = 5;
 
-    private const string Fix = "set metrics_url in the configuration file to the address in etcd's --listen-metrics-urls, such as http://{host}:2381/metrics.";
+    private const string SetUrl = "set metrics_url in the configuration file to the address in etcd's --listen-metrics-urls, such as http://{host}:2381/metrics.";
 
     public static IEnumerable<string> Create(IReadOnlyList<MemberColumn> columns)
     {
@@ -50,14 +51,15 @@ internal static class MissingMetricsNotes
             return message;
         }
 
+        var fix = column.Endpoint.Probes.HasMetricsUrl ? $"{ConfigurationStep.CheckMetricsListener}." : SetUrl;
         if (!error.IsTimeout)
         {
-            return $"{message} To read them, {Fix}";
+            return $"{message} To read them, {fix}";
         }
 
         return column.Endpoint.State == EndpointState.WriteStalled
             ? $"{message} The member may be overloaded, or the metrics may be waiting for a backend commit on a slow or hung disk."
-            : $"{message} The member may be overloaded. If this also happens while it is idle, check firewalls or {Fix}";
+            : $"{message} The member may be overloaded. If this also happens while it is idle, check firewalls or {fix}";
     }
 
     private static string FormatNames(List<string> names) =>

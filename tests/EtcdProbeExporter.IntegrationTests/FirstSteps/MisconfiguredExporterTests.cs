@@ -102,7 +102,7 @@ public sealed class MisconfiguredExporterTests
 
         await AssertOwnProblemAsync(flags, "requires a client certificate");
         await AssertOwnProblemAsync([.. flags, "--cert", stranger.CertFile, "--key", stranger.KeyFile], "exporter's client certificate");
-        await AssertOwnProblemAsync(["--endpoints", etcd.Endpoints, "--cacert", other.CaFile], "set ca_file");
+        await AssertOwnProblemAsync(["--endpoints", etcd.Endpoints, "--cacert", other.CaFile], "Compare the exporter's CA file");
         await AssertOwnProblemAsync(["--endpoints", $"http://{etcd.Endpoints}"], "Correct the scheme");
     }
 

@@ -266,6 +266,9 @@ public sealed class SecuredWebTests : IAsyncDisposable
 
         (await ReportAsync($"--http.config.file {client}")).Should().Be((0, ""));
         (await ReportAsync("")).Code.Should().Be(1);
+        await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.DirectoryPath, "password"), "wrong\n");
+        var (_, rejection) = await ReportAsync($"--http.config.file {client}");
+        rejection.Should().Contain("the username or password was rejected");
         await File.WriteAllTextAsync(client, "tls_config: { ca_file: ca.pem }");
         (await ReportAsync($"--http.config.file {client}")).Should().Be(
             (1, $"error: {_server!.Address}api/v1/incidents returned HTTP 401; set the username and password in --http.config.file\n"));

@@ -251,6 +251,12 @@ internal sealed record ClusterView
         }
 
         var tolerance = voters.Count(v => v.ParticipatesInQuorum(hasEffectiveLeader)) - ((voters.Count / 2) + 1);
-        return servesQuorumRequests ? Math.Max(0, tolerance) : tolerance;
+        if (servesQuorumRequests || tolerance >= 0)
+        {
+            return Math.Max(0, tolerance);
+        }
+
+        // A member that is waiting need not be brought back, but only a response shows that the quorum has returned.
+        return Math.Min(-1, tolerance + voters.Count(v => v.IsWaitingForQuorum));
     }
 }

@@ -14,6 +14,10 @@ internal sealed record Voter(ClusterMember Member, EndpointHealth? Endpoint, boo
     public bool LacksResults =>
         Endpoint is { State: EndpointState.Unknown, Metadata: null, Probes: { HasOverdueProbe: true } or { IsFirstRoundComplete: false } };
 
+    /// <summary>Whether the member has been started and does not respond yet. It votes, but serves no clients without a quorum.</summary>
+    public bool IsWaitingForQuorum =>
+        Endpoint is { State: EndpointState.Unresponsive } and ({ MayBeStarting: true } or { Probes.Process.IsRunning: true });
+
     /// <summary>The name to show to users. See <see cref="MemberNames"/>.</summary>
     public string DisplayName { get => field ?? MemberNames.Format(Member.Name, Member.Id, null, null); init; }
 

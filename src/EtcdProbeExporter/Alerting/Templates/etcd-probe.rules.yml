@@ -563,14 +563,14 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           not_probed, learner_not_probed: "Add the missing member's own address to the exporter's endpoints for cluster {cluster}. If discovery is on, the status page says why it cannot add the member."
-          not_in_member_list: "Correct the exporter's configuration: delete the endpoint of the removed member."
+          not_in_member_list: "Correct the exporter's configuration only if the member was removed on purpose: delete its endpoint. Otherwise, add the member again (runbook MemberWillNotStart)."
           never_started: "Start the newly added member {member}, as the runbook MemberWillNotStart describes. Unless it is a learner, it already counts toward the quorum size."
           learner_disagrees: "Wait a few minutes for the promotion to complete. If the member still disagrees with the member list, read its log output."
           duplicate_member: "Correct the exporter's configuration: list each member once, by its own address and not through a load balancer."
           original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
           foreign, foreign_cluster: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
           lists_differ: "Run etcdctl member list against each member, and read the log output of the member whose list differs. Do not add or remove members until they agree."
-          otherwise: "Compare etcdctl member list with the exporter's endpoints. Correct the exporter's configuration, not the member list."
+          otherwise: "Compare etcdctl member list with the exporter's endpoints. If a member was removed by accident, add it again. Otherwise, correct the exporter's configuration."
       - alert: EtcdVersionsDiffer
         expr: |-
           count by (${cluster_labels}) (max by (${cluster_labels, version}) (etcd_probe_member_info{${probe_selector},version!=""})) > 1
@@ -654,7 +654,7 @@ groups:
           down_without_dns_record: "Start member {member} on node {node}: {endpoint} has no DNS record, as for a stopped pod. If the member is running, repair the record instead."
           down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
           cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
-          removed: "Correct the exporter's configuration: remove {endpoint}. Its member was removed from the cluster."
+          removed: "Correct the exporter's configuration only if the removal was intended: remove {endpoint}. If it was an accident, as by a pod's stop hook, add the member again (runbook MemberWillNotStart)."
           closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."
           no_backend: "Restore connectivity from {endpoint} to the members. The endpoint is a proxy or load balancer with no available backend."
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."

@@ -62,6 +62,7 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
         await CollectEvidenceAsync(cancellationToken);
         await CompleteWindowAsync(cancellationToken);
         await ObserveWhileSlowAsync(startedAt, cancellationToken);
+        await ObservePeerTrafficAsync(cancellationToken);
         return Latest;
 
         async Task ProbeDiscoveredAsync()
@@ -177,6 +178,38 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
             await CollectEvidenceAsync(cancellationToken);
             await SampleAsync(GetMembersToSample(), cancellationToken);
         }
+    }
+
+    /// <summary>
+    /// Samples until the peer traffic shows whether an unreachable member is running. A member that is down usually costs no time, because
+    /// the samples so far show no traffic from it.
+    /// </summary>
+    private async Task ObservePeerTrafficAsync(CancellationToken cancellationToken)
+    {
+        var deadline = _time.Now() + MaxObservation;
+        while (_time.Now() < deadline
+            && SamplingPolicy.FindPeerReporter(Latest.Endpoints) is { } reporter
+            && Latest.Endpoints.Any(endpoint => NeedsPeerTraffic(endpoint, reporter)))
+        {
+            await Task.Delay(SamplingPolicy.PeerReporterInterval, _time, cancellationToken);
+            await SampleAsync([reporter], cancellationToken);
+        }
+    }
+
+    private bool NeedsPeerTraffic(EndpointHealth endpoint, EndpointSnapshot reporter)
+    {
+        if (endpoint.State != EndpointState.Unreachable || PeerTrafficSamples.FindSender(endpoint, Latest) is not { } id)
+        {
+            return false;
+        }
+
+        if (Latest.PeerTraffic is not { } traffic || traffic.IsAlive(endpoint, id) is not null)
+        {
+            return false;
+        }
+
+        return _cluster.MemberMetrics.Get(reporter.Address.Label).Samples is [var first, .., var last]
+            && last.ReceivedFromPeers.GetValueOrDefault(id) > first.ReceivedFromPeers.GetValueOrDefault(id);
     }
 
     // The whole duration counts, because the network delay is estimated from reads that may have waited for a slow disk.

@@ -26,10 +26,8 @@ internal static partial class DegradationCauses
         var members = window.Members;
         if (suspect.Endpoint.Probes.MetricsError is { IsTimeout: false })
         {
-            return finding with
-            {
-                Evidence = JoinEvidence(finding.Evidence, "the member's metrics cannot be read, so set metrics_url to their address"),
-            };
+            var fix = ConfigurationStep.ForMetrics(suspect.Endpoint.Probes);
+            return finding with { Evidence = JoinEvidence(finding.Evidence, $"the member's metrics cannot be read, so {fix}") };
         }
 
         // Figures that partly predate the slow requests rule out nothing.

@@ -32,7 +32,7 @@ internal static partial class EndpointCauses
             State = EndpointState.Unreachable,
             Kind = CauseKind.ExporterSide,
             Condition = static (endpoint, cluster) => HasProblem(endpoint, ConnectionProblem.HostNotFound)
-                && (endpoint.IsResponding || IsNamedMemberAlive(endpoint, cluster) || !IsKnownMemberAddress(endpoint.Probes, cluster)),
+                && (endpoint.IsResponding || IsAliveForPeers(endpoint, cluster) || !IsKnownMemberAddress(endpoint.Probes, cluster)),
         };
 
     public static readonly Cause WrongScheme =
@@ -82,13 +82,17 @@ internal static partial class EndpointCauses
             PastTense = "was unreachable for clients",
             ShortText = "unreachable for clients",
             State = EndpointState.Unreachable,
-            Condition = static (endpoint, cluster) => !IsRefusing(endpoint) && IsAliveForPeers(endpoint, cluster),
+            Condition = static (endpoint, cluster) =>
+                !IsRefusing(endpoint) && IsAliveForPeers(endpoint, cluster) && HasWorkingScheme(endpoint, cluster),
         };
 
     public static readonly Cause UnresponsiveNetworkPath = PartitionedFromClients with
     {
         State = EndpointState.Unresponsive,
-        Condition = static (endpoint, cluster) => !MayBeStarting(endpoint) && IsAliveForPeers(endpoint, cluster),
+
+        // A member that has never responded here may be starting too.
+        Condition = static (endpoint, cluster) =>
+            endpoint.Probes.LastMemberId is not null && !endpoint.MayBeStarting && IsAliveForPeers(endpoint, cluster),
     };
 
     public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
@@ -98,7 +102,8 @@ internal static partial class EndpointCauses
         PastTense = "was down",
         ShortText = "down",
         State = EndpointState.Unreachable,
-        Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused, ConnectionProblem.HostNotFound),
+        Condition = static (endpoint, cluster) =>
+            HasProblem(endpoint, ConnectionProblem.ConnectionRefused, ConnectionProblem.HostNotFound) && !IsUnlisted(endpoint, cluster),
         StepRunbook = Cause.StartupRunbook,
     };
 
@@ -205,17 +210,18 @@ internal static partial class EndpointCauses
         bool IsOwnAddress(EndpointSnapshot probes) => ClusterMember.IsOwnAddress(probes.Address.Authority, view.MemberList);
     }
 
-    /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
-    private static bool IsAliveForPeers(EndpointHealth endpoint, ClusterState cluster) => cluster.PeerTraffic?.IsAlive(endpoint) == true;
+    /// <summary>Whether a member has responded with this endpoint's scheme, here or at another endpoint.</summary>
+    private static bool HasWorkingScheme(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.Probes.Endpoints.Any(other => other.LastMemberId is not null && other.Address.IsTls == endpoint.Probes.Address.IsTls);
 
-    /// <summary>The same for a name that may never have resolved. Its member is then the one that advertises it.</summary>
-    private static bool IsNamedMemberAlive(EndpointHealth endpoint, ClusterState cluster) =>
-        cluster.PeerTraffic?.IsAlive(endpoint, cluster.View.FindMember(endpoint.Probes)?.Id) == true;
+    /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
+    private static bool IsAliveForPeers(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.PeerTraffic?.IsAlive(endpoint, PeerTrafficSamples.FindSender(endpoint, cluster)) == true;
 
     private static Func<EndpointHealth, ClusterState, bool> WhenProblemIs(params ConnectionProblem[] problems) =>
         (endpoint, _) => HasProblem(endpoint, problems);
 
-    private static bool HasProblem(EndpointHealth endpoint, params ConnectionProblem[] problems) =>
+    public static bool HasProblem(EndpointHealth endpoint, params ConnectionProblem[] problems) =>
         GetLatestFailures(endpoint).Select(last => last.Problem).Append(endpoint.Probes.NewConnectionError?.Problem)
             .Any(observed => observed is { } problem && problems.Contains(problem));
 
@@ -230,7 +236,7 @@ internal static partial class EndpointCauses
             return false;
         }
 
-        var hasStoppedPeerTraffic = !MayBeStarting(endpoint) && cluster.PeerTraffic?.IsAlive(endpoint) == false;
+        var hasStoppedPeerTraffic = !endpoint.MayBeStarting && cluster.PeerTraffic?.IsAlive(endpoint) == false;
         return hasStoppedPeerTraffic || probes.Process is { HasStoppedResponding: true };
     }
 }

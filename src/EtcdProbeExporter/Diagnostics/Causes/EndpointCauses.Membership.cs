@@ -25,6 +25,8 @@ internal static partial class EndpointCauses
             Condition = static (endpoint, cluster) => endpoint is { LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
                 && cluster.View is { MemberList: { Count: > 0 } list }
                 && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
+            FormatEvidence = static (_, cluster) => QuorumMessages.DescribeSize(cluster.View),
+            StepRunbook = Cause.StartupRunbook,
         };
 
     // Members that lose their data and bootstrap again form an empty cluster. This member may then hold the only copy of the data.
@@ -133,6 +135,15 @@ internal static partial class EndpointCauses
             Specificity = Specificity.Consequence,
             Symptom = SymptomKind.Failure,
         };
+
+    /// <summary>
+    /// Whether the endpoint has never responded, and every listed member is at another one. This is how a removed member looks to an
+    /// exporter that started after the removal, and to a one-off check.
+    /// </summary>
+    public static bool IsUnlisted(EndpointHealth endpoint, ClusterState cluster) =>
+        endpoint.Probes is { LastMemberId: null, Kind: null }
+        && cluster.View.MemberList is { Count: > 0 } list
+        && list.All(member => !endpoint.PointsTo(member) && cluster.Endpoints.Any(other => other.PointsTo(member)));
 
     private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.NeverStarted
         && member.PeerUrls.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var peer) && peer.Host == endpoint.Probes.Address.Uri.Host);

@@ -57,5 +57,5 @@ internal static partial class EndpointCauses
     };
 
     /// <summary>Whether the endpoint may front several members.</summary>
-    private static bool IsProxyOrGateway(EndpointHealth endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
+    public static bool IsProxyOrGateway(EndpointHealth endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
 }

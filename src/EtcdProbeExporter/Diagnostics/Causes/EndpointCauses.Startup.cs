@@ -97,13 +97,6 @@ internal static partial class EndpointCauses
             ? RestartedInTurn
             : RestartingRepeatedly;
 
-    /// <summary>
-    /// Whether the port has not responded since it began to accept connections again. A member serves no clients until it has caught up
-    /// with its peers (etcd server/embed/serve.go waits for ReadyNotify), so its silence shows neither a hang nor a network problem.
-    /// </summary>
-    private static bool MayBeStarting(EndpointHealth endpoint) =>
-        endpoint is { PreviousState: EndpointState.Unreachable, Probes.AcceptsConnections: true };
-
     /// <summary>The leader's transfer does not end when the receiver hangs.</summary>
     private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster)
     {

@@ -160,15 +160,17 @@ internal static partial class EndpointCauses
             : cause;
     }
 
-    /// <summary>Returns a step that fits the endpoint's errors better than that of the cause, or null if there is none.</summary>
-    public static string? FindStepTemplate(Cause cause, EndpointHealth endpoint)
+    /// <summary>Returns a step that fits the evidence better than that of the cause, or null if there is none.</summary>
+    public static string? FindStepTemplate(Cause cause, CauseContext context)
     {
-        if (cause == Down && HasProblem(endpoint, ConnectionProblem.HostNotFound))
+        // The alarm is the cause. Only the member that raised it may be unknown.
+        if (cause == NoSpaceElsewhere)
         {
-            return RunbookSteps.ForAlert(cause.Alert.Name).GetText(["down_without_dns_record"]);
+            return "Find the member whose database is full: compare each member's size with its quota. "
+                + "Disarm the alarm once all are below their quota.";
         }
 
-        return cause.State == EndpointState.Unauthorized ? PermissionGrant.FindStepTemplate(endpoint.Probes.Operations) : null;
+        return UnreachableStep.Find(cause, context) ?? ConfigurationStep.Find(cause, context.Endpoint, context.State);
     }
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>

@@ -37,6 +37,7 @@ internal static class LatentCauses
         new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
             RequiredEvidence = "An endpoint points to a member that is not in the member list.",
+            StepRunbook = Cause.StartupRunbook,
         };
 
     public static readonly Cause NeverStarted =

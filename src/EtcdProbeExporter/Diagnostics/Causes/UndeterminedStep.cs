@@ -28,8 +28,8 @@ internal static class UndeterminedStep
         }
 
         var checks = DescribeChecks(finding, isAlone);
-        var hint = state.FindEndpoint(finding.Endpoint)?.Probes.MetricsError is { IsTimeout: false }
-            ? " The exporter cannot read the member's metrics, which may show the cause. Set metrics_url to their address."
+        var hint = state.FindEndpoint(finding.Endpoint)?.Probes is { MetricsError.IsTimeout: false } probes
+            ? $" The exporter cannot read the member's metrics, which may show the cause, so {ConfigurationStep.ForMetrics(probes)}."
             : "";
         return $"{Opening} {char.ToUpperInvariant(checks[0])}{checks[1..]}.{hint}";
     }

@@ -39,6 +39,21 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
     }
 
     /// <summary>
+    /// Returns the ID of the endpoint's member, or null if it is unknown. If the endpoint has never responded, as in a one-off check, that
+    /// is the member that advertises it, or else the only voting member that has no other endpoint.
+    /// </summary>
+    public static ulong? FindSender(EndpointHealth endpoint, ClusterState state)
+    {
+        if (state.View.FindMember(endpoint.Probes) is { } member)
+        {
+            return member.Id;
+        }
+
+        var unmatched = state.View.Voters?.Where(voter => !state.Endpoints.Any(other => other.PointsTo(voter.Member))).ToList();
+        return unmatched is [var only] && only.Endpoint?.Label == endpoint.Label ? only.Member.Id : null;
+    }
+
+    /// <summary>
     /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
     /// </summary>
     public bool? IsAlive(EndpointHealth endpoint) => IsAlive(endpoint, endpoint.Probes.LastMemberId);

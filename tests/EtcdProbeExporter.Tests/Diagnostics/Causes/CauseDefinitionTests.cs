@@ -445,6 +445,17 @@ public sealed class CauseDefinitionTests
         $"{advised.Cause.Name} {advised.Endpoint}".Should().Be(step);
     }
 
+    [Fact]
+    public void NoSpace_alarm_of_an_unprobed_member_is_not_called_an_undetermined_cause()
+    {
+        var status = TestMembers.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 3)], DbSize = 120, DbSizeQuota = 1000 };
+
+        var step = Diagnosis.Diagnose(TestClusters.CreateState([TestClusters.CreateEndpoint(1, status)])).FirstStep!;
+
+        step.Cause.Should().Be(EndpointCauses.NoSpaceElsewhere);
+        step.Text.Should().NotContain(Phrases.CauseNotDetermined);
+    }
+
     /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
     [Theory]
     [InlineData(3, 40, 0, "disk_hangs", "stop member")]

@@ -1,0 +1,65 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>Writes the step for an endpoint that is down or keeps going down, if more is known than its cause says.</summary>
+internal static class UnreachableStep
+{
+    private const string Unlisted =
+        "Check whether the member at {endpoint} was removed: every listed member has another address. If that was an accident, add it "
+        + "again as the runbook MemberWillNotStart describes. Otherwise, check the address and any proxy behind it.";
+
+    private const string Refusing =
+        "Check --listen-client-urls of member {member} (ss -ltnp on node {node}), and the firewall. The member is running, but may listen "
+        + "only on localhost or another port. If both are right, read its log output: it may exit soon after each start.";
+
+    private const string ProxyDown = "Start the proxy or load balancer at {endpoint}: nothing is listening there.";
+
+    // Measured on etcd 3.4 to 3.7.
+    private const string NoSpaceFailsHealth =
+        "The NOSPACE alarm outlasts restarts and makes /health fail. "
+        + "Change such a probe as the runbook MemberWillNotStart describes, then free database space.";
+
+    /// <summary>Returns the template, or null if the cause's own step applies.</summary>
+    public static string? Find(Cause cause, CauseContext context)
+    {
+        if (cause == EndpointCauses.Down)
+        {
+            return FindForDown(context);
+        }
+
+        if (cause == EndpointCauses.RestartingRepeatedly && context.Memory.HasNoSpaceAlarm)
+        {
+            return $"Check whether a liveness probe keeps stopping member {{member}}. {NoSpaceFailsHealth}";
+        }
+
+        if (cause == EndpointCauses.RefusingClients)
+        {
+            return Refusing;
+        }
+
+        var isUnexplained = cause == EndpointCauses.Unreachable || cause == EndpointCauses.DnsNameNotFound;
+        return isUnexplained && EndpointCauses.IsUnlisted(context.Endpoint, context.State) ? Unlisted : null;
+    }
+
+    private static string? FindForDown(CauseContext context)
+    {
+        var (endpoint, state, memory, _) = context;
+        var isShared = ClusterMember.IsLoadBalancerAddress(endpoint.Probes.Address, state.View.MemberList);
+        if (isShared || EndpointCauses.IsProxyOrGateway(endpoint))
+        {
+            return ProxyDown;
+        }
+
+        if (memory.HasNoSpaceAlarm)
+        {
+            return $"Start member {{member}} on node {{node}}, and check whether a liveness probe stopped it. {NoSpaceFailsHealth}";
+        }
+
+        return EndpointCauses.HasProblem(endpoint, ConnectionProblem.HostNotFound)
+            ? RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["down_without_dns_record"])
+            : null;
+    }
+}

@@ -1,0 +1,64 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Reports a cluster with two voting members. That is only a note, unless the exporter saw the cluster shrink.</summary>
+internal static class TwoVotersFinding
+{
+    private const string Summary = "the cluster has two voting members, so the failure of either one stops all writes";
+
+    private const string Step =
+        "Add a third voting member, as the runbook MemberWillNotStart describes, and restart no other member until then. "
+        + "If the removal was not intended, find what ran etcdctl member remove, such as a pod's stop hook.";
+
+    /// <summary>After this time, the smaller size counts as intended. EtcdFaultToleranceExhausted looks back as far.</summary>
+    private static readonly TimeSpan ReportingDuration = TimeSpan.FromDays(7);
+
+    public static IEnumerable<Finding> Evaluate(ClusterState state, LargerMembership? earlier)
+    {
+        if (state.View is not { Voters: { Count: 2 } voters, Mismatch.NeverStarted.Count: 0 })
+        {
+            return [];
+        }
+
+        var now = state.Probes.TakenAt;
+        if (earlier is null || earlier.ClusterId != state.View.MainClusterId || now - earlier.SeenAt > ReportingDuration)
+        {
+            var advice = "If a third was removed by accident, add it again as the runbook MemberWillNotStart describes";
+            return [Finding.CreateNote(AlertCatalog.FaultToleranceExhausted, null, $"{Summary}. {advice}")];
+        }
+
+        var removed = earlier.Members.Where(member => !member.IsLearner && voters.All(voter => voter.Member.Id != member.Id));
+        var names = DisplayFormat.JoinNames([.. removed.Select(member => MemberNames.Format(member.Id, earlier.Members))]);
+        var summary = $"since the removal of {names}, {Summary}";
+
+        // Replacing a member also begins with its removal.
+        if (now - earlier.SeenAt < Cause.JoinDuration)
+        {
+            return [Finding.CreatePendingNote(AlertCatalog.FaultToleranceExhausted, null, summary) with { NoticeAdvice = Step }];
+        }
+
+        // No other fault explains it, so it keeps its own step.
+        var cause = ClusterCauses.FailureToleranceExhausted with
+        {
+            Specificity = Specificity.Specific,
+            Symptom = SymptomKind.None,
+            StepRunbook = Cause.StartupRunbook,
+            StartsMember = true,
+        };
+        return [Finding.Create(cause, null, summary) with { StepTemplate = Step }];
+    }
+}
+
+/// <summary>A member list with more than two voting members, and when it was last seen.</summary>
+internal sealed record LargerMembership(ulong? ClusterId, IReadOnlyList<ClusterMember> Members, Instant SeenAt)
+{
+    /// <summary>Returns null unless the cluster has more than two voting members.</summary>
+    public static LargerMembership? From(ClusterState state) =>
+        state.View is { Voters.Count: > 2, MemberList: { } members } view ? new(view.MainClusterId, members, state.Probes.TakenAt) : null;
+}

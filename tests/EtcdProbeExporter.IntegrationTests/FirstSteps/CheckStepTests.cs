@@ -1,0 +1,35 @@
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Harness.Etcd;
+using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Network;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.FirstSteps;
+
+/// <summary>Tests that <c>check</c> tells apart the reasons for a refused connection.</summary>
+public sealed class CheckStepTests
+{
+    [EtcdFact]
+    public async Task Check_advises_starting_a_member_only_if_its_peers_receive_nothing_from_it()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var member = await etcd.GetFollowerAsync();
+        await member.KillAsync();
+
+        var (_, whileDown, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
+
+        var otherAddress = $"127.0.0.1:{Ports.Next()}";
+        member.ExtraArguments = ["--listen-client-urls", $"http://{otherAddress}"];
+        member.Start();
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(member.Log.Contains("ready to serve client requests", StringComparison.Ordinal)),
+            TimeSpan.FromSeconds(60),
+            "the member has rejoined");
+
+        var (code, whileRunning, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
+
+        whileDown.Should().Contain($"Start member {member.Name}");
+        whileRunning.Should().Contain("--listen-client-urls").And.NotContain("Start member");
+        code.Should().Be(1);
+    }
+}
