@@ -168,7 +168,11 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         if (view.HasLeader is true or null)
         {
             _leaderlessSince = null;
-            return view;
+
+            // Members that the exporter cannot query may have a leader. The members that report none are then cut off from it.
+            var doAllReportNoLeader = view.Members.Count > 0 && view.DistinctLeaderCount == 0;
+            var isDoubtful = doAllReportNoLeader && view is { FailureTolerance: > 0, HealthyVoterCount: 0 };
+            return isDoubtful ? view with { FailureTolerance = null } : view;
         }
 
         _leaderlessSince ??= now;

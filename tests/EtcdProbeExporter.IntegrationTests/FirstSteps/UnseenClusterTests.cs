@@ -22,7 +22,7 @@ public sealed class UnseenClusterTests
 
         var scrape = await exporter.EventuallyAsync(
             s => s.State(local) == "unreachable" && s.ClusterMetric("incident_open") == 1, "the endpoint is down");
-        var check = await ExporterProcess.RunAsync(["check", .. flags]);
+        var check = await ExporterProcess.RunAsync(["check", .. flags, "--fail-on", "critical"]);
 
         check.ExitCode.Should().Be(1);
         check.Output.Should().ContainAll("is down", Unknown, "another node").And.NotContainAny("NOT WRITABLE", "CRITICAL", Outage);

@@ -278,6 +278,25 @@ public sealed class ClusterEvaluatorTests : IDisposable
         (view.FailureTolerance, view.HasLeader).Should().Be((tolerance, hasLeader));
     }
 
+    [Theory]
+    [InlineData(0ul, null)]
+    [InlineData(2ul, 1)]
+    public void Members_behind_TLS_errors_give_a_failure_tolerance_only_if_the_third_has_a_leader(ulong leader, int? tolerance)
+    {
+        ProbeOperation[] operations = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
+        var errors = operations.Select(operation => (operation, FailureReason.Tls, "unknown authority")).ToArray();
+        EndpointSnapshot[] endpoints =
+        [
+            TestClusters.CreateEndpoint(1, TestMembers.Status(1, leader, cluster: 1)),
+            TestClusters.CreateEndpoint(2, null, failures: errors),
+            TestClusters.CreateEndpoint(3, null, failures: errors),
+        ];
+
+        var state = _sequence.EvaluateSnapshot(TestClusters.CreateSnapshot(endpoints, writable: leader != 0) with { ClusterId = 1 });
+
+        state.View.FailureTolerance.Should().Be(tolerance);
+    }
+
     [Fact]
     public void Conflicting_leadership_claims_request_a_status_refresh()
     {
