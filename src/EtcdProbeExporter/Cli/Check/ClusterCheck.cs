@@ -203,13 +203,20 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
             return false;
         }
 
-        if (Latest.PeerTraffic is not { } traffic || traffic.IsAlive(endpoint, id) is not null)
+        var history = _cluster.MemberMetrics.Get(reporter.Address.Label);
+        if (history.Error is { } error)
         {
-            return false;
+            // On a busy machine, the first fetch can time out while the check is still starting.
+            return error.IsTimeout && error.RequestedAt == history.FailingSince;
         }
 
-        return _cluster.MemberMetrics.Get(reporter.Address.Label).Samples is [var first, .., var last]
-            && last.ReceivedFromPeers.GetValueOrDefault(id) > first.ReceivedFromPeers.GetValueOrDefault(id);
+        if (history.Samples is not [var first, .., var last])
+        {
+            return true;
+        }
+
+        var hasTraffic = last.ReceivedFromPeers.GetValueOrDefault(id) > first.ReceivedFromPeers.GetValueOrDefault(id);
+        return hasTraffic && Latest.PeerTraffic?.IsAlive(endpoint, id) is null;
     }
 
     // The whole duration counts, because the network delay is estimated from reads that may have waited for a slow disk.
