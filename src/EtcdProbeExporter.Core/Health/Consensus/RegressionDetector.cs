@@ -129,8 +129,10 @@ internal sealed class RegressionDetector
             return true;
         }
 
-        // An exporter may probe fewer members than a quorum. If they have a leader, a quorum shares their log.
-        var haveAllRegressed = _regressed.Count > 0 && _regressed.Count == _baselines.Count;
+        // An exporter may probe fewer members than a quorum. If they have a leader, a quorum shares their log. Endpoints are compared,
+        // because a load balancer or a replacement leaves the baselines of members that are no longer sampled.
+        var unchanged = _baselines.Values.Select(sample => sample.Endpoint).Except(_regressed.Values.Select(sample => sample.Endpoint));
+        var haveAllRegressed = _regressed.Count > 0 && !unchanged.Any();
         return haveAllRegressed && _regressed.Values.All(sample => sample.Status.HasLeader);
     }
 

@@ -123,6 +123,23 @@ public sealed class RegressionDetectorEdgeCaseTests
         (_detector.Evaluate(view).Restore is not null).Should().Be(isRestore);
     }
 
+    [Fact]
+    public void Load_balancer_that_has_reached_several_members_shows_a_restore_through_one()
+    {
+        _detector.Evaluate(View(5, (1, 7, 270, 250)));
+        _detector.Evaluate(View(10, (2, 7, 280, 260))).Restore.Should().BeNull();
+
+        _detector.Evaluate(View(15, (1, 2, 9, 1))).Restore.Should().Be(new SnapshotRestore(7, 2, 260, 1));
+
+        ClusterView View(double at, (ulong Member, ulong Term, ulong Applied, long Revision) status)
+        {
+            var endpoint = Endpoints(at, status).Single();
+            var probes = endpoint.Probes with { Sample = endpoint.Probes.Sample! with { Endpoint = "balancer:2379" } };
+            var context = new ClusterViewContext { MemberList = TestMembers.MemberList(3) };
+            return ClusterView.Create([endpoint with { Probes = probes }], context);
+        }
+    }
+
     [Theory]
     [InlineData(5.005, 0)]
     [InlineData(5.01, 2)]
