@@ -45,6 +45,7 @@ public sealed class RunbookNodeTests
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm]);
         var node = cluster.Nodes[0];
+        (await cluster.PasteAsync(node, Restart).SucceedsAsync()).Should().NotContain("restarting the kubelet");
         await node.StartContainerAsync("kube-apiserver");
         (await cluster.PasteAsync(node, Restart).SucceedsAsync()).Should().NotContain("restarting the kubelet");
 
@@ -79,6 +80,22 @@ public sealed class RunbookNodeTests
         // A member has no name until it starts.
         await node.WaitUntilAsync($"etcdctl member add m1 --peer-urls {lost.PeerUrl}");
         await cluster.PasteAsync(node, connect, RemoveLostMember).StopsAsync("STOP: LOST_MEMBER is not set");
+    }
+
+    [NodeFact]
+    public async Task Members_that_advertise_only_a_shared_URL_are_reached_at_the_listed_endpoints()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian]);
+        var connect = $"ETCDCTL_ENDPOINTS={string.Join(',', cluster.Nodes.Select(node => node.Endpoint))}";
+        foreach (var node in cluster.Nodes)
+        {
+            await node.ConfigureAsync(("advertise-client-urls", "http://127.0.0.1:2379"));
+            await cluster.PasteAsync(node, connect, Restart).SucceedsAsync();
+        }
+
+        var output = await cluster.PasteAsync(cluster.Nodes[0], connect, "COMPACTED=yes", Defragment).SucceedsAsync();
+
+        output.Should().Contain("Finished defragmenting", Exactly.Thrice());
     }
 
     [NodeFact]

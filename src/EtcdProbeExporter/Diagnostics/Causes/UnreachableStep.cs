@@ -13,7 +13,8 @@ internal static class UnreachableStep
 
     private const string Refusing =
         "Check --listen-client-urls of member {member} (ss -ltnp on node {node}), and the firewall. The member is running, but may listen "
-        + "only on localhost or another port. If both are right, read its log output: it may exit soon after each start.";
+        + "only on localhost or another port. Compare that address with the exporter's endpoint, {endpoint}. "
+        + "If all are right, read its log output: it may exit soon after each start.";
 
     private const string ProxyDown = "Start the proxy or load balancer at {endpoint}: nothing is listening there.";
 
