@@ -35,11 +35,14 @@ internal sealed class RunbookShell : IDisposable
     /// <summary>The valid arguments of each stubbed program, according to its help or man page.</summary>
     private static readonly Dictionary<string, string> StubUsages = new(StringComparer.Ordinal)
     {
-        ["crictl"] = @"ps -a --name \S+ -q|ps -[aq] --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop (--timeout \d+ )?\w+",
+        ["crictl"] = @"ps -a --name \S+ -q|ps -[aq] --name \S+|logs --tail \d+ \w+|exec -it \w+ bash|stop (--timeout \d+ )?\w+"
+            + @"|ps -a -q --state exited --name \S+|inspect \w+",
         ["dmesg"] = "-T", // Only root may read the kernel log.
+        ["docker"] = "ps -a",
+        ["etcdutl"] = "snapshot restore|check v2store", // etcd 3.4 has no etcdutl, and 3.6 has no check command.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+ \d+",
-        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+)?|-k -g \S+",
+        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+| -g [\w ]+)?|-k -g \S+",
 
         // https://docs.k3s.io/cli/etcd-snapshot and https://docs.rke2.io/datastore/backup_restore
         ["k3s"] = @"etcd-snapshot save|server --cluster-reset( --cluster-reset-restore-path=\S+)?",
