@@ -19,7 +19,8 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
 
     private const string FirstStableRevision = "db5184d9";
     private const string SecondStableRevision = "15a70532";
-    private const string PreviousRevision = "f4a12430";
+    private const string ThirdStableRevision = "f4a12430";
+    private const string PreviousRevision = "21e9f8f0";
 
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
@@ -37,9 +38,13 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public Task Every_workload_of_the_1_1_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
         UpgradeEveryWorkloadAsync(SecondStableRevision, "1.1.0");
 
-    [ReleasedChartFact(PreviousRevision)]
+    [ReleasedChartFact(ThirdStableRevision)]
     public Task Every_workload_of_the_1_2_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(PreviousRevision, "1.2.0");
+        UpgradeEveryWorkloadAsync(ThirdStableRevision, "1.2.0");
+
+    [ReleasedChartFact(PreviousRevision)]
+    public Task Every_workload_of_the_1_3_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
+        UpgradeEveryWorkloadAsync(PreviousRevision, "1.3.0");
 
     /// <summary>
     /// The API server rejects an upgrade that changes a selector or a claim template, so neither may depend on the version. With
