@@ -120,6 +120,7 @@ internal static partial class EndpointCauses
         StopsWrites = false,
     };
 
+    // The kind is not Data, because the hashes show that the members agree. This alarm therefore holds back no other step.
     public static readonly Cause CorruptAlarmWithMatchingHashes =
         new("data_agree", AlertCatalog.AlarmCorrupt, RemediationAction.Disarm, RemediationTarget.Alarm)
         {
