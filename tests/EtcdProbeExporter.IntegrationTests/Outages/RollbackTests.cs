@@ -71,7 +71,7 @@ public sealed class RollbackTests(ITestOutputHelper output)
 
         // A restored member has no name until it starts.
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "start  down", "the step starts the last member");
-        (await exporter.GetPageAsync("/")).Should().MatchRegex(@"went back from \d+ to \d+\. m2 is down");
+        (await exporter.GetPageAsync("/")).Should().MatchRegex(@"went back from \d+ to \d+\. m2 is down").And.Contain("only if it was restored");
         etcd.Members[2].Start();
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
         (await exporter.ScrapeAsync()).ClusterMetric("rollbacks_total").Should().Be(1);

@@ -1,6 +1,8 @@
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
@@ -32,9 +34,37 @@ public sealed class UnreachableStepTests
     [Fact]
     public void Load_balancer_that_is_down_is_not_called_a_member()
     {
-        var state = TestClusters.CreateState([Refusing(1) with { Kind = EndpointKind.Gateway }]);
+        var state = TestClusters.CreateState([Running(1), Running(2), Running(3), Refusing(4) with { Kind = EndpointKind.Gateway }]);
 
         Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the proxy or load balancer");
+    }
+
+    [Fact]
+    public void Load_balancer_is_not_blamed_first_while_no_member_responds()
+    {
+        var state = TestClusters.CreateState([Refusing(1) with { Kind = EndpointKind.Gateway }], writable: false);
+
+        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the members behind");
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(120, false)]
+    [InlineData(1, true)]
+    public void Member_that_has_been_down_since_a_rollback_is_started_only_if_it_was_restored(int minutesAgo, bool hasRespondedSince)
+    {
+        var rolledBackAt = TestClusters.Healthy().TakenAt - TimeSpan.FromMinutes(minutesAgo);
+        var respondedAt = rolledBackAt + TimeSpan.FromSeconds(hasRespondedSince ? 10 : -10);
+        var down = Refusing(3) with { Operations = [.. Refusing(3).Operations.Select(o => o with { LastSuccessAtUtc = respondedAt })] };
+        var state = TestClusters.CreateState([Running(1), Running(2), down]) with
+        {
+            Restores = [new RecordedRestore(rolledBackAt, new SnapshotRestore(7, 2, 3101, 11))],
+        };
+
+        var step = Diagnosis.Diagnose(state).FirstStep!;
+
+        step.Action.Should().Be(RemediationAction.Start);
+        step.Text.Contains("only if it was restored", StringComparison.Ordinal).Should().Be(!hasRespondedSince);
     }
 
     private static ClusterState CreateFull(EndpointState state)

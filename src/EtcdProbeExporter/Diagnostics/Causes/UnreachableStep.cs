@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -18,6 +19,16 @@ internal static class UnreachableStep
 
     private const string ProxyDown = "Start the proxy or load balancer at {endpoint}: nothing is listening there.";
 
+    // kube-proxy rejects connections to a Service that has no endpoints (kubernetes pkg/proxy/iptables/proxier.go).
+    private const string MembersOrProxyDown =
+        "Start the members behind {endpoint}: a Kubernetes Service without ready pods refuses connections. "
+        + "If they are running, start the proxy or load balancer there.";
+
+    // The members keep their IDs, so raft accepts one with the old log, and its data then mixes with the others' (measured on etcd 3.6).
+    private const string MayHaveOldData =
+        "Start member {member} only if it was restored from the same snapshot as the others. Otherwise, leave it stopped, "
+        + "copy its data directory and follow the runbook EtcdDataRolledBack. It may hold the only copy of the lost writes.";
+
     // Measured on etcd 3.4 to 3.7.
     private const string NoSpaceFailsHealth =
         "The NOSPACE alarm outlasts restarts and makes /health fail. "
@@ -26,6 +37,11 @@ internal static class UnreachableStep
     /// <summary>Returns the template, or null if the cause's own step applies.</summary>
     public static string? Find(Cause cause, CauseContext context)
     {
+        if (cause.StartsMember && !IsProxy(context) && HasMissedRestore(context.Endpoint, context.State))
+        {
+            return MayHaveOldData;
+        }
+
         if (cause == EndpointCauses.Down)
         {
             return FindForDown(context);
@@ -48,10 +64,10 @@ internal static class UnreachableStep
     private static string? FindForDown(CauseContext context)
     {
         var (endpoint, state, memory, _) = context;
-        var isShared = ClusterMember.IsLoadBalancerAddress(endpoint.Probes.Address, state.View.MemberList);
-        if (isShared || EndpointCauses.IsProxyOrGateway(endpoint))
+        if (IsProxy(context))
         {
-            return ProxyDown;
+            var isAnyMemberRunning = state.Endpoints.Any(other => other.Metadata is not null);
+            return isAnyMemberRunning ? ProxyDown : MembersOrProxyDown;
         }
 
         if (memory.HasNoSpaceAlarm)
@@ -63,4 +79,11 @@ internal static class UnreachableStep
             ? RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["down_without_dns_record"])
             : null;
     }
+
+    private static bool IsProxy(CauseContext context) => EndpointCauses.IsProxyOrGateway(context.Endpoint)
+        || ClusterMember.IsLoadBalancerAddress(context.Endpoint.Probes.Address, context.State.View.MemberList);
+
+    /// <summary>Whether the other members restarted with another raft log, and this one has not responded since.</summary>
+    private static bool HasMissedRestore(EndpointHealth endpoint, ClusterState state) =>
+        state.Restores is [.., var restore] && !endpoint.Probes.Operations.Any(o => o.LastSuccessAtUtc >= restore.At);
 }
