@@ -94,7 +94,7 @@ internal static class Ranking
     };
 
     private static bool MayAffectPeers(Finding fault, ClusterState state) =>
-        state.FindEndpoint(fault.Endpoint) is { } endpoint && ConfigurationStep.IsTlsChangedOnMember(fault.Cause!, endpoint.Probes, state);
+        state.FindEndpoint(fault.Endpoint) is { } endpoint && ConfigurationStep.IsCaChangedOnMember(fault.Cause!, endpoint.Probes, state);
 
     public static bool IsAnyMemberLeaderless(ClusterState state) =>
         state.Endpoints.Any(endpoint => endpoint is { State: EndpointState.NoLeader } or { Probes.Status.HasLeader: false });

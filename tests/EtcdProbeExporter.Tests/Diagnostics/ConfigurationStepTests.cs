@@ -83,5 +83,15 @@ public sealed class ConfigurationStepTests
         diagnosis.IsExporterMisconfigured.Should().BeFalse("the outage must still page");
     }
 
+    [Fact]
+    public void Wrong_name_in_one_certificate_does_not_explain_a_missing_leader()
+    {
+        var leaderless = Enumerable.Range(1, 2).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 0)));
+        var misnamed = Failing(3, FailureReason.Tls, ConnectionProblem.CertificateNameMismatch);
+        var state = TestClusters.CreateState([.. leaderless, misnamed], writable: false, clusterFailure: FailureReason.Timeout);
+
+        GetStep(state).Should().NotContain("reissue");
+    }
+
     private static string GetStep(ClusterState state) => Diagnosis.Diagnose(state).FirstStep!.Text;
 }

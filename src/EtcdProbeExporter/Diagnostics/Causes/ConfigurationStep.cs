@@ -80,11 +80,9 @@ internal static class ConfigurationStep
     public static string ForMetrics(EndpointSnapshot endpoint) =>
         endpoint.HasMetricsUrl ? CheckMetricsListener : "set metrics_url to their address";
 
-    /// <summary>
-    /// Returns whether a TLS error likely comes from a change on the member. Its peers may then be unable to connect to it too.
-    /// </summary>
-    public static bool IsTlsChangedOnMember(Cause cause, EndpointSnapshot endpoint, ClusterState state) =>
-        cause.State == EndpointState.TlsError && cause != EndpointCauses.ClientCertificateExpired && ShouldWork(endpoint, state);
+    /// <summary>Returns whether the member's CA was likely replaced. Its peers may then be unable to connect to it too.</summary>
+    public static bool IsCaChangedOnMember(Cause cause, EndpointSnapshot endpoint, ClusterState state) =>
+        IsTrustProblem(cause) && ShouldWork(endpoint, state);
 
     private static bool IsTrustProblem(Cause cause) =>
         cause == EndpointCauses.CertificateUntrusted || cause == EndpointCauses.ClientCertificateRejected;
