@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.IntegrationTests.Support;
 
@@ -31,5 +32,22 @@ public sealed class CheckStepTests
         whileDown.Should().Contain($"Start member {member.Name}");
         whileRunning.Should().Contain("--listen-client-urls").And.NotContain("Start member");
         code.Should().Be(1);
+    }
+
+    [EtcdFact]
+    public async Task Member_that_returns_during_a_check_is_not_said_to_refuse_clients()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var member = await etcd.GetFollowerAsync();
+        await using var relay = new TcpRelay(RelayMode.Refuse, member.ClientPort);
+        var endpoints = etcd.Members.Select(m => m == member ? relay.Endpoint : m.Endpoint);
+        var revision = await etcd.GetRevisionAsync();
+
+        var check = ExporterProcess.RunAsync(["check", "--endpoints", string.Join(',', endpoints)]);
+        await Condition.EventuallyAsync(
+            async () => await EtcdCluster.TryGetRevisionAsync(member) > revision, Condition.Deadline, "the check has sent its first puts");
+        await relay.SetModeAsync(RelayMode.Forward);
+
+        (await check).Output.Should().Contain(relay.Endpoint).And.NotContainAny("refuses client connections", "--listen-client-urls");
     }
 }

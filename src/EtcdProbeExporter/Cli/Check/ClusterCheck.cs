@@ -1,6 +1,8 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Monitoring;
@@ -193,6 +195,11 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
         {
             await Task.Delay(SamplingPolicy.PeerReporterInterval, _time, cancellationToken);
             await SampleAsync([reporter], cancellationToken);
+
+            // The traffic may come from a member that has started since it refused the connection. Another refusal costs no time.
+            var refusing = Latest.Endpoints.Where(e => EndpointCauses.HasProblem(e, ConnectionProblem.ConnectionRefused));
+            await Task.WhenAll(refusing.Select(e => _round.RunOnEndpointAsync(e.Probes.Address, _ => { }, cancellationToken)));
+            monitor.Evaluate();
         }
     }
 

@@ -48,7 +48,7 @@ internal sealed class ProbeRound(ClusterProber prober)
         }
     }
 
-    /// <summary>Probes an endpoint that was discovered during the first round.</summary>
+    /// <summary>Probes an endpoint that was discovered during the first round, or that refused its connection.</summary>
     public async Task RunOnEndpointAsync(
         EndpointAddress address, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
