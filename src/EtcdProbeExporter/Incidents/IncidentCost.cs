@@ -8,7 +8,7 @@ internal sealed record IncidentCost
     [Description("Number of failed probe writes, from both the endpoint probes and the cluster probe.")]
     public long WritesFailed { get; init; }
 
-    [Description("Time during which no endpoint acknowledged a write. Null if writes are not probed.")]
+    [Description("Time during which no endpoint acknowledged a write. Null if unknown, as when writes are not probed.")]
     public double? NotWritableSeconds { get; init; }
 
     [Description("Latency of the slowest acknowledged probe write. Null if no write was acknowledged.")]

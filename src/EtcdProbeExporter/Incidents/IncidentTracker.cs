@@ -144,10 +144,18 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 Ended = recovered.At,
                 EndedBy = recoveryText ?? "all faults cleared",
                 DurationSeconds = recovered.Age,
+                Cost = GetFinalCost(incident),
             };
         }
 
         return next with { Incident = incident, Recovered = recovered, HealthyDuration = healthyDuration, RecoveryText = recoveryText };
+    }
+
+    /// <summary>No outage is measured while the cluster is unseen, so a total of zero would claim that there was none.</summary>
+    private static IncidentCost GetFinalCost(Incident incident)
+    {
+        var wasUnseen = incident.Faults.Any(fault => fault.Definition == ClusterCauses.Unseen);
+        return wasUnseen && incident.Cost.NotWritableSeconds == 0 ? incident.Cost with { NotWritableSeconds = null } : incident.Cost;
     }
 
     /// <summary>Returns the text of the event that ended the incident, or null if there is none yet.</summary>

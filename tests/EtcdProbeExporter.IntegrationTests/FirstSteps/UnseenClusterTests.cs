@@ -40,6 +40,9 @@ public sealed class UnseenClusterTests
         await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.Success(m, "put") == 1) && s.ClusterMetric("success", ("operation", "put")) == 1,
             "all members are discovered");
+        await IncidentQueries.WaitUntilEndedAsync(exporter);
+        (await exporter.GetPageAsync("/api/v1/incidents")).Should().MatchRegex("\"not_writable_seconds\": ?null");
+
         await Task.WhenAll(etcd.Members.Select(member => member.KillAsync()));
         await exporter.EventuallyAsync(s => s.ClusterMetric("writable") == 0, "writes fail");
 
