@@ -60,6 +60,8 @@ public sealed class KubernetesMeasurements(ITestOutputHelper output)
 
     /// <summary>Measures the probes' effect on the API server of a slow follower, at the write rate of an idle control plane.</summary>
     [MeasurementTheory]
+    [InlineData(100, false)]
+    [InlineData(100, true)]
     [InlineData(400, false)]
     [InlineData(400, true)]
     [InlineData(1200, false)]
