@@ -108,12 +108,13 @@ groups:
 
       # Writes keep failing in outages that are each too short for the rule above, as when a single member keeps crashing. The last hour used
       # a 0.1% error budget 14.4 times too fast. The 90s range is shorter than the "for" duration, so one restart does not page.
+      # With several exporters, the writes of all must fail.
       - alert: EtcdWriteErrorBudgetBurn
         expr: |
           sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[1h]))
             / sum by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 14.4 * 0.001
             and sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])) >= 3
-            and sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s])) > 0
+            and min by (etcd_cluster) (sum without (reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]))) > 0
         for: 2m
         labels: { severity: critical }
         annotations:

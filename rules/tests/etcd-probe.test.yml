@@ -528,13 +528,21 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 1h9m
         alertname: EtcdDataRolledBack
-  - name: 'EtcdFaultToleranceExhausted fires while three voters have become two, and not for a cluster that always had two'
+  - name: 'EtcdFaultToleranceExhausted fires while three voters have become two, and not for a cluster that was always small, whatever its name'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
         values: '3x8 2x40 3x30'
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
         values: '1x8 0x40 1x30'
+      - series: 'etcd_probe_cluster_members{etcd_cluster="default",role="voter",instance="x:10379",job="any"}'
+        values: '3x80'
+      - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="default",instance="x:10379",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_cluster_members{etcd_cluster="default",role="voter",instance="y:10379",job="any"}'
+        values: '1x80'
+      - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="default",instance="y:10379",job="any"}'
+        values: '0x80'
       - series: 'etcd_probe_cluster_members{etcd_cluster="pair",role="voter",instance="x:10379",job="any"}'
         values: '2x80'
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="pair",instance="x:10379",job="any"}'

@@ -105,6 +105,23 @@ tests:
         expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdWriteErrorBudgetBurn",alertstate="firing"})'
         exp_samples:
           - { labels: '{etcd_cluster="prod"}', value: 1 }
+  - name: 'Writes that keep failing page only if they fail for every exporter'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="one-cut-off",instance="a",operation="put"}', values: '0+3x280' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="one-cut-off",instance="b",operation="put"}', values: '0+3x280' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="one-cut-off",instance="a",operation="put",reason="connect"}', values: '0x240 3+3x39' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="one-cut-off",instance="b",operation="put",reason="connect"}', values: '0x280' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",instance="a",operation="put"}', values: '0+3x280' }
+      - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",instance="b",operation="put"}', values: '0+3x280' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",instance="a",operation="put",reason="connect"}', values: '0x240 1+1x39' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",instance="b",operation="put",reason="connect"}', values: '0x240 1+1x39' }
+      - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",instance="b",operation="put",reason="timeout"}', values: '0x280' }
+    promql_expr_test:
+      - eval_time: 1h5m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdWriteErrorBudgetBurn",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="prod"}', value: 1 }
   - name: 'EtcdDataRolledBack fires once for two exporters, and resolves after an hour'
     interval: 15s
     input_series:
