@@ -82,8 +82,19 @@ public sealed class NotificationTemplateTests
         notifications.Values.Should().AllSatisfy(notification =>
         {
             notification.Title.Should().Be($"etcd prod: {title}");
-            notification.Text.Should().StartWith($"Do now: {step}").And.Contain("Check the volume.");
+            notification.Text.Should().StartWith($"Do now: {step}").And.ContainAll("Check the volume.", "Start m2.");
         });
+    }
+
+    [ToolFact("prometheus-alertmanager")]
+    public async Task Rollback_omits_the_step_for_an_outage_that_is_over()
+    {
+        var rollback = CreateAlert("EtcdDataRolledBack", "Gone. Do now: Check the volume.", "The cluster lost data.", "Check the volume.");
+        var outage = CreateAlert("EtcdQuorumLost", "No quorum. Do now: Start m2.", "m2 is down.", "Start m2.");
+
+        var notifications = await NotifyAsync(rollback, outage with { StartsAt = DateTime.UtcNow.AddMinutes(-3) });
+
+        notifications.Values.Should().AllSatisfy(notification => notification.Text.Should().NotContain("Start m2."));
     }
 
     [ToolFact("prometheus-alertmanager")]
