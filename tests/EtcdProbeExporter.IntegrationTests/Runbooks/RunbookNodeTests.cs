@@ -74,7 +74,7 @@ public sealed class RunbookNodeTests
         await cluster.WaitUntilServingAsync(cluster.Nodes.Skip(1));
 
         (await cluster.PasteAsync(node, connect, Restart).StopsAsync("STOP: this member is unhealthy")).Should().Contain(lost.PeerUrl);
-        await cluster.PasteAsync(node, connect, Defragment).StopsAsync("does not respond at a client URL of its own");
+        await cluster.PasteAsync(node, connect, Defragment).StopsAsync("is down, or ETCDCTL_ENDPOINTS lacks its own address");
         await cluster.PasteAsync(node, connect, NameLostMember, RemoveLostMember).SucceedsAsync();
 
         // A member has no name until it starts.
@@ -87,15 +87,34 @@ public sealed class RunbookNodeTests
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian]);
         var connect = $"ETCDCTL_ENDPOINTS={string.Join(',', cluster.Nodes.Select(node => node.Endpoint))}";
+
+        // One member after another loses its own URL, so the blocks also run while only some have one.
         foreach (var node in cluster.Nodes)
         {
             await node.ConfigureAsync(("advertise-client-urls", "http://127.0.0.1:2379"));
             await cluster.PasteAsync(node, connect, Restart).SucceedsAsync();
+
+            var output = await cluster.PasteAsync(node, connect, Compact, Defragment, DisarmCorrupt).SucceedsAsync();
+
+            output.Should().Contain("Finished defragmenting", Exactly.Thrice());
         }
+    }
 
-        var output = await cluster.PasteAsync(cluster.Nodes[0], connect, "COMPACTED=yes", Defragment).SucceedsAsync();
+    [NodeFact]
+    public async Task Member_whose_only_URL_reaches_another_member_is_restarted_and_is_not_removed()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.Debian, NodeLayout.Debian]);
+        var connect = $"ETCDCTL_ENDPOINTS={string.Join(',', cluster.Nodes.Select(node => node.Endpoint))}";
+        var member = cluster.Nodes[0];
+        var other = cluster.Nodes[1];
 
-        output.Should().Contain("Finished defragmenting", Exactly.Thrice());
+        // This is how a virtual IP looks while another member holds it.
+        await member.ConfigureAsync(("advertise-client-urls", $"http://{other.Endpoint}"));
+        await cluster.PasteAsync(member, connect, Restart).SucceedsAsync();
+
+        await member.ConfigureAsync(("advertise-client-urls", "http://127.0.0.1:2379"));
+        await cluster.PasteAsync(member, connect, Restart).SucceedsAsync();
+        await cluster.PasteAsync(other, connect, NameLostMember, RemoveLostMember).StopsAsync("STOP: m1 has no client URL of its own");
     }
 
     [NodeFact]
