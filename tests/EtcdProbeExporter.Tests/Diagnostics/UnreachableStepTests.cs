@@ -3,6 +3,7 @@ using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
@@ -47,6 +48,24 @@ public sealed class UnreachableStepTests
         Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the members behind");
     }
 
+    [Fact]
+    public void Load_balancer_is_not_blamed_first_while_the_members_have_no_leader()
+    {
+        var leaderless = Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 0)));
+        var state = TestClusters.CreateState([.. leaderless, Refusing(4) with { Kind = EndpointKind.Gateway }], writable: false);
+
+        Diagnosis.Diagnose(state).Findings.Select(finding => finding.StepText).Should().NotContainMatch("Start the proxy*");
+    }
+
+    [Fact]
+    public void Load_balancer_that_refuses_connections_is_not_blamed_on_the_listen_address_of_a_member()
+    {
+        var state = TestClusters.CreateState([Refusing(1) with { Kind = EndpointKind.Gateway }, Running(2), Running(3)]);
+        var context = new CauseContext(state.Endpoints[0], state, Diagnosis.Diagnose(state).Memory, []);
+
+        UnreachableStep.Find(EndpointCauses.RefusingClients, context).Should().StartWith("Start the proxy or load balancer");
+    }
+
     [Theory]
     [InlineData(1, false)]
     [InlineData(120, false)]
@@ -55,7 +74,11 @@ public sealed class UnreachableStepTests
     {
         var rolledBackAt = TestClusters.Healthy().TakenAt - TimeSpan.FromMinutes(minutesAgo);
         var respondedAt = rolledBackAt + TimeSpan.FromSeconds(hasRespondedSince ? 10 : -10);
-        var down = Refusing(3) with { Operations = [.. Refusing(3).Operations.Select(o => o with { LastSuccessAtUtc = respondedAt })] };
+        var requests = Refusing(3).Operations.Select(o => o with { LastSuccessAtUtc = respondedAt });
+
+        // The watch matches a reused revision with an event from before the rollback.
+        var watch = new OperationSnapshot(ProbeOperation.Watch, null, rolledBackAt + TimeSpan.FromSeconds(5), TimeSpan.Zero);
+        var down = Refusing(3) with { Operations = [.. requests, watch] };
         var state = TestClusters.CreateState([Running(1), Running(2), down]) with
         {
             Restores = [new RecordedRestore(rolledBackAt, new SnapshotRestore(7, 2, 3101, 11))],

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
@@ -54,7 +55,7 @@ internal static class UnreachableStep
 
         if (cause == EndpointCauses.RefusingClients)
         {
-            return Refusing;
+            return IsProxy(context) ? ProxyDown : Refusing;
         }
 
         var isUnexplained = cause == EndpointCauses.Unreachable || cause == EndpointCauses.DnsNameNotFound;
@@ -66,8 +67,7 @@ internal static class UnreachableStep
         var (endpoint, state, memory, _) = context;
         if (IsProxy(context))
         {
-            var isAnyMemberRunning = state.Endpoints.Any(other => other.Metadata is not null);
-            return isAnyMemberRunning ? ProxyDown : MembersOrProxyDown;
+            return state.View.HasLeader == true ? ProxyDown : MembersOrProxyDown;
         }
 
         if (memory.HasNoSpaceAlarm)
@@ -84,6 +84,10 @@ internal static class UnreachableStep
         || ClusterMember.IsLoadBalancerAddress(context.Endpoint.Probes.Address, context.State.View.MemberList);
 
     /// <summary>Whether the other members restarted with another raft log, and this one has not responded since.</summary>
-    private static bool HasMissedRestore(EndpointHealth endpoint, ClusterState state) =>
-        state.Restores is [.., var restore] && !endpoint.Probes.Operations.Any(o => o.LastSuccessAtUtc >= restore.At);
+    private static bool HasMissedRestore(EndpointHealth endpoint, ClusterState state)
+    {
+        // A watch can succeed without a response, because etcd reuses the revisions of the events that it delivered before a rollback.
+        var requests = endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch);
+        return state.Restores is [.., var restore] && !requests.Any(request => request.LastSuccessAtUtc >= restore.At);
+    }
 }
