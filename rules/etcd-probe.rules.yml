@@ -446,7 +446,7 @@ groups:
           or group without (etcd_cluster) (etcd_probe_cluster_incident_open)
       ))
   # A cluster of one or two never tolerates a failure, so it counts only for a week after it had more voting members. Any exporter of the job
-  # may have seen those, because a drained node replaces exporters too. One that still sees them probes another cluster of the same name.
+  # may have seen those, because a drained node replaces exporters too. One that still has a tolerance probes another cluster of that name.
   # An isolated exporter underestimates the failure tolerance.
   - alert: EtcdFaultToleranceExhausted
     expr: |-
@@ -455,7 +455,7 @@ groups:
           and on (job, etcd_cluster) max_over_time(etcd_probe_cluster_members{role="voter"}[7d]) > 2
           unless on (job, instance, etcd_cluster) (
             etcd_probe_cluster_members{role="voter"} <= 2
-              and on (job, etcd_cluster) etcd_probe_cluster_members{role="voter"} > 2
+              and on (job, etcd_cluster) etcd_probe_cluster_failure_tolerance > 0
           )
           unless on (job, instance, etcd_cluster) instance:etcd_probe_failure:ignored{reason="isolated"}
       )

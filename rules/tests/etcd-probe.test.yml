@@ -535,6 +535,9 @@ tests:
         values: '3x8 2x40 3x30'
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
         values: '1x8 0x40 1x30'
+      # This exporter probes only the removed member, and keeps its last member list.
+      - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="z:10379",job="any"}'
+        values: '3x80'
       - series: 'etcd_probe_cluster_members{etcd_cluster="default",role="voter",instance="x:10379",job="any"}'
         values: '3x80'
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="default",instance="x:10379",job="any"}'

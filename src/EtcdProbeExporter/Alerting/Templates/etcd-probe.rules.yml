@@ -458,7 +458,7 @@ groups:
               or group without (etcd_cluster) (etcd_probe_cluster_incident_open{${probe_selector}})
           ))
       # A cluster of one or two never tolerates a failure, so it counts only for a week after it had more voting members. Any exporter of the job
-      # may have seen those, because a drained node replaces exporters too. One that still sees them probes another cluster of the same name.
+      # may have seen those, because a drained node replaces exporters too. One that still has a tolerance probes another cluster of that name.
       # An isolated exporter underestimates the failure tolerance.
       - alert: EtcdFaultToleranceExhausted
         expr: |-
@@ -467,7 +467,7 @@ groups:
               and on (${job, cluster_labels}) max_over_time(etcd_probe_cluster_members{${probe_selector},role="voter"}[7d]) > 2
               unless on (${exporter_labels}) (
                 etcd_probe_cluster_members{${probe_selector},role="voter"} <= 2
-                  and on (${job, cluster_labels}) etcd_probe_cluster_members{${probe_selector},role="voter"} > 2
+                  and on (${job, cluster_labels}) etcd_probe_cluster_failure_tolerance{${probe_selector}} > 0
               )
               unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated"}
           )
