@@ -209,9 +209,9 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         var (pages, because) = (alerts.Where(alert => alert.Pages).ToList(), $"of the scorecard, with {deployment.Name}");
         alerts.Where(alert => alert.After <= TimeSpan.Zero || Regex.IsMatch(alert.Name, row.MustNotFire)).Should().BeEmpty(because);
         alerts.Where(alert => alert.Team == Deployment.OtherTeam).Should().BeEmpty(because);
-        if (row.MustWarn is not null)
+        if (row.WarningExceptions.GetValueOrDefault(deployment, row.MustWarn) is { } warning)
         {
-            alerts.Select(alert => alert.Name).Should().Contain(row.MustWarn, because);
+            alerts.Select(alert => alert.Name).Should().Contain(warning, because);
         }
 
         if (row.Exceptions.GetValueOrDefault(deployment, row.Page) is not { } required)

@@ -111,7 +111,13 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("one-member-down", "The leader is killed and stays down") { MustWarn = "EtcdEndpointDown" },
-        new("member-removed", "One of three members is removed") { MustWarn = "EtcdEndpointDown" },
+        new("member-removed", "One of three members is removed")
+        {
+            MustWarn = "EtcdEndpointDown",
+
+            // The member's name stays visible for five minutes. EtcdEndpointDown then loses that label, and starts to wait again.
+            WarningExceptions = { [Deployment.WithoutStalenessMarkers] = "EtcdFaultToleranceExhausted" },
+        },
         new("compaction-and-replacement", "The history is compacted, and a follower is replaced") { MustNotFire = AnyAlert },
         new("single-member-restart", "A single member is down for 15s, once")
         {
@@ -164,6 +170,9 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     public bool PagedInEarlierReleases { get; init; } = Page is not null;
 
     public string? MustWarn { get; init; }
+
+    /// <summary>The alert that must warn instead of <see cref="MustWarn"/> in a deployment.</summary>
+    public Dictionary<Deployment, string?> WarningExceptions { get; } = [];
 
     /// <summary>A regular expression for the names of alerts that must not fire.</summary>
     public string MustNotFire { get; init; } = "^$";
