@@ -15,6 +15,12 @@ public sealed class SlowLoginTests
 {
     private static readonly string[] Login = ["--user", "root:secret"];
 
+    /// <summary>
+    /// With a TTL of 1s, a simple token is sure to expire only after 2s without use, because etcd deletes expired tokens once a second
+    /// (server/auth/simple_token.go). At this interval, an endpoint's own put, get and local get are about 3.5s apart.
+    /// </summary>
+    private static readonly string[] IntervalThatOutlastsToken = ["--probe.interval", "12s"];
+
     [EtcdFact]
     public async Task Exporter_reports_its_own_login_on_an_idle_member_with_an_expensive_password_hash()
     {
@@ -23,7 +29,8 @@ public sealed class SlowLoginTests
         await using var etcd = await StartAsync(1, "--bcrypt-cost", "14", "--election-timeout", "4000", "--auth-token-ttl", "1");
         await LoginLoad.EnableAuthAsync(etcd);
 
-        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", etcd.Endpoints, "--probe.timeout", "100ms", .. Login]);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.timeout", "100ms", .. IntervalThatOutlastsToken, .. Login]);
 
         await WaitForLoginFindingAsync(exporter);
     }
@@ -31,11 +38,11 @@ public sealed class SlowLoginTests
     [EtcdFact]
     public async Task Exporter_reports_its_own_login_when_its_token_expires_on_a_busy_member()
     {
-        // A simple token expires if it is not used between two ticks.
         await using var etcd = await StartAsync(3, "--bcrypt-cost", "12", "--auth-token-ttl", "1");
         var member = await etcd.GetFollowerAsync();
         await LoginLoad.EnableAuthAsync(etcd);
-        await using var exporter = await ExporterProcess.StartAsync(["--endpoints", etcd.Endpoints, "--probe.interval", "12s", .. Login]);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, .. IntervalThatOutlastsToken, .. Login]);
         await exporter.EventuallyAsync(s => s.State(member) == "healthy", "the member is healthy");
 
         await using var load = LoginLoad.Start(member);
