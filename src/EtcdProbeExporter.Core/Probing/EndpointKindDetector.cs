@@ -13,12 +13,13 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
 {
     /// <summary>
     /// The number of recent connections that are considered. A member's own address that briefly reached another member, as with a stale
-    /// DNS record, is classified as a member again after this many connections.
+    /// DNS record, is classified as a member again after at most this many connections.
     /// </summary>
     public const int MaxTrackedConnections = 4;
 
     private readonly Lock _lock = new();
     private readonly List<Observation> _observations = []; // Ordered by each connection's first response.
+    private ulong? _lastMemberId;
     private bool _hasIds = true;
     private IReadOnlyList<ClusterMember>? _members; // Null until the first MemberList request completes.
     private IReadOnlyList<ClusterMember> _peers = []; // The latest earlier list with a member that the endpoint has reached.
@@ -88,6 +89,20 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
         {
             RecordResponse(client.ConnectionId, metadata.MemberId);
         }
+    }
+
+    /// <summary>Records the member that last responded. The endpoint has reached it, even if the connection is not known.</summary>
+    public void RecordLastMember(ulong memberId)
+    {
+        lock (_lock)
+        {
+            if (memberId == _lastMemberId)
+            {
+                return; // Fast path: nothing has changed.
+            }
+        }
+
+        Update(() => _lastMemberId = memberId);
     }
 
     /// <param name="members">The member list, or null if the request failed or was denied.</param>
@@ -162,7 +177,8 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
         return wasGateway && !ClusterMember.IsOwnAddress(authority, members);
     }
 
-    private int CountReached(IReadOnlyList<ClusterMember> members) => members.Count(m => _observations.Exists(s => s.MemberId == m.Id));
+    private int CountReached(IReadOnlyList<ClusterMember> members) =>
+        members.Count(m => m.Id == _lastMemberId || _observations.Exists(s => s.MemberId == m.Id));
 
     /// <summary>Returns whether a connection reached an earlier member again, after another had reached a different one.</summary>
     private bool HasIdReappeared()

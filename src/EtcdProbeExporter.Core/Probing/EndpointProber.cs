@@ -97,6 +97,7 @@ internal sealed class EndpointProber : IDisposable
     public EndpointSnapshot GetSnapshot()
     {
         var memberList = GetCurrentMemberList();
+        var lastMemberId = Endpoint.Member.LastId; // Read before the kind, which MemberTracker.RecordIds changes first.
         var kind = Endpoint.Kind;
         var optional = OptionalProbeResults.Collect(OptionalProbes);
 
@@ -111,7 +112,7 @@ internal sealed class EndpointProber : IDisposable
             Operations = [.. operations, .. optional.FindAll<OperationSnapshot>()],
             Unsupported = Endpoint.Unsupported.All,
             Sample = representsMember ? GetCurrentSample() : null,
-            LastMemberId = representsMember ? Endpoint.Member.LastId : null,
+            LastMemberId = representsMember ? lastMemberId : null,
 
             // Members is empty if the endpoint returned a list that does not describe etcd members.
             Members = representsMember || memberList.Members is null ? memberList.Members : [],

@@ -55,6 +55,8 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
 
         if (memberId is { } id)
         {
+            // The kind changes first. Otherwise, a load balancer that has moved would look like a second address of its new member.
+            kindDetector.RecordLastMember(id);
             Volatile.Write(ref _lastId, id);
         }
     }

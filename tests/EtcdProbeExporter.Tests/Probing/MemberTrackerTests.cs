@@ -35,6 +35,40 @@ public sealed class MemberTrackerTests
         survivor.Sample.Should().NotBeNull();
     }
 
+    /// <summary>
+    /// A call that reconnects reports only the IDs. If the kind changed later, discovery would take the load balancer for a second address
+    /// of its new member, and remove that member's own endpoint.
+    /// </summary>
+    [Fact]
+    public void ID_of_another_listed_member_makes_the_endpoint_a_gateway_at_once()
+    {
+        var member = AddFirstOfThreeMembers();
+
+        member.RecordIds(OldCluster, memberId: 2);
+
+        (member.LastId, member.KindDetector.Kind).Should().Be((2UL, EndpointKind.Gateway));
+    }
+
+    [Fact]
+    public void ID_of_a_replacement_leaves_the_endpoint_a_member()
+    {
+        var member = AddFirstOfThreeMembers();
+
+        member.RecordIds(OldCluster, memberId: 4);
+        member.KindDetector.RecordMemberList([.. TestMembers.MemberList(4).Skip(1)]);
+
+        (member.LastId, member.KindDetector.Kind).Should().Be((4UL, EndpointKind.Member));
+    }
+
+    private MemberTracker AddFirstOfThreeMembers()
+    {
+        var member = AddMemberOfOldCluster("a:2379");
+        member.KindDetector.RecordMemberList(TestMembers.MemberList(3));
+        member.KindDetector.RecordResponse(connection: 1, memberId: 1);
+        member.KindDetector.Kind.Should().Be(EndpointKind.Member);
+        return member;
+    }
+
     private MemberTracker AddMemberOfOldCluster(string endpoint)
     {
         _identity.Add(endpoint);
