@@ -41,6 +41,17 @@ public sealed class UnreachableStepTests
     }
 
     [Fact]
+    public void Load_balancer_is_blamed_while_writes_succeed_under_an_unidentified_leader()
+    {
+        var withoutStatus = Enumerable.Range(1, 3).Select(i => Running(i) with { Sample = null });
+        var state = TestClusters.CreateState([.. withoutStatus, Refusing(4) with { Kind = EndpointKind.Gateway }]);
+        var view = ClusterView.Create(state.Endpoints, new ClusterViewContext { ServesQuorumRequests = true });
+        view.HasLeader.Should().BeNull("no member reports its status");
+
+        Diagnosis.Diagnose(state with { View = view }).FirstStep!.Text.Should().StartWith("Start the proxy or load balancer");
+    }
+
+    [Fact]
     public void Load_balancer_is_not_blamed_first_while_no_member_responds()
     {
         var state = TestClusters.CreateState([Refusing(1) with { Kind = EndpointKind.Gateway }], writable: false);

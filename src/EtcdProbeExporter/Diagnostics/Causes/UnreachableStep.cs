@@ -67,7 +67,7 @@ internal static class UnreachableStep
         var (endpoint, state, memory, _) = context;
         if (IsProxy(context))
         {
-            return state.View.HasLeader == true ? ProxyDown : MembersOrProxyDown;
+            return state.View.HasEffectiveLeader ? ProxyDown : MembersOrProxyDown;
         }
 
         if (memory.HasNoSpaceAlarm)
