@@ -4,6 +4,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
@@ -99,6 +100,17 @@ public sealed class UnreachableStepTests
 
         step.Action.Should().Be(RemediationAction.Start);
         step.Text.Contains("only if it was restored", StringComparison.Ordinal).Should().Be(!hasRespondedSince);
+    }
+
+    /// <summary><c>check</c> and a restarted exporter do not know of a rollback, so their step cannot warn about it.</summary>
+    [Fact]
+    public void Runbook_for_starting_a_member_begins_with_a_link_to_the_rollback_runbook()
+    {
+        var state = TestClusters.CreateState([Running(1), Running(2), Refusing(3)]);
+
+        var runbook = Runbook.Find(Diagnosis.Diagnose(state).FirstStep!.Runbook!)!;
+
+        runbook.Blocks[0].Lines.Should().ContainMatch("*(EtcdDataRolledBack.md)*");
     }
 
     private static ClusterState CreateFull(EndpointState state)
