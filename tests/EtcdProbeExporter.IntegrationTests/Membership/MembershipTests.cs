@@ -85,7 +85,8 @@ public sealed class MembershipTests
         var timeline = endedIncident.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
             .ToList();
         timeline.Should().HaveCount(4);
-        timeline[0].Should().StartWith($"{lost.Endpoint} ({lost.Name}) is down");
+        timeline[0].Should().MatchRegex( // If the kill interrupts a request, the state can change before any connection is refused.
+            $"^{Regex.Escape(lost.Endpoint)} \\({lost.Name}\\) is (down|unreachable)");
         timeline.Should().Contain(endedIncident.EndedBy, "the member may be healthy long before the member list is refreshed");
         timeline.Where(t => t.StartsWith("member ", StringComparison.Ordinal)).Should().SatisfyRespectively(
             removed => removed.Should().Be($"member {lost.Name} was removed"),
