@@ -29,7 +29,9 @@ public sealed class MemberMetricsTests
         var (code, output, _) = await ExporterProcess.RunAsync(["check", "-o", "json", "--endpoints", etcd.Endpoints]);
 
         code.Should().Be(1);
-        output.Should().Contain("WAL fsync is slow on all members").And.Contain("puts through");
+
+        // One slow metrics response keeps a member out of the finding, so AlertDiagnosisTests checks the named members in a replay.
+        output.Should().Contain("WAL fsync is slow").And.Contain("\"cause\": \"slow_disk\"").And.Contain("puts through");
         GetFigures(output).Should().HaveCount(3).And.AllSatisfy(member =>
         {
             member.GetProperty("wal_fsync_p99_seconds").GetDouble().Should().BeGreaterThan(0.35);
