@@ -265,8 +265,18 @@ public sealed class FaultTests
         // may change: the leader, the storage version, which a new member of etcd 3.6 or later raises a few seconds after it starts, and
         // the targets, which count as working only after a minute without a failure.
         string[] changing = ["leader_info", "storage_info", "target_success"];
-        var stableSeries = before.Series.Where(s => !changing.Any(name => s.Contains(name, StringComparison.Ordinal))).ToList();
-        return await exporter.EventuallyAsync(
-            s => !stableSeries.Except(s.Series).Any(), $"every series is back: {string.Join(' ', stableSeries)}");
+
+        // These exist only during a problem. On a busy machine, the first scrape can catch a put that has been running for over 500 ms.
+        string[] transient = ["endpoint_stall_seconds", "cause_info", "cluster_diagnosis_", "incident_info"];
+        string[] excluded = [.. changing, .. transient];
+        var stableSeries = before.Series.Where(s => !excluded.Any(name => s.Contains(name, StringComparison.Ordinal))).ToList();
+        await Condition.EventuallyAsync(FindMissingSeriesAsync, missing => missing.Count == 0, Condition.Deadline, "no series is missing");
+        return await exporter.ScrapeAsync();
+
+        async Task<List<string>> FindMissingSeriesAsync()
+        {
+            var scrape = await exporter.ScrapeAsync();
+            return [.. stableSeries.Except(scrape.Series)];
+        }
     }
 }
