@@ -10,26 +10,6 @@ public sealed class CheckTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    [Trait("EachRelease", "yes")]
-    public async Task Healthy_cluster_exits_with_0_and_reports_no_problems()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-
-        var (code, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
-
-        (code, errors).Should().Be((0, ""));
-        output.Should().Contain("No problems found.").And.Contain("tolerates 1 failure").And.NotContain("\e");
-        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint));
-        output.Split('\n').Count(line => line.StartsWith("ENDPOINT", StringComparison.Ordinal)).Should().Be(
-            2, "neither table is split when the output is piped");
-        (code, _, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
-        (code, errors).Should().Be((0, ""), "all members have the same data");
-        (await etcd.EtcdctlAsync(["get", "/etcd-probe/", "--prefix", "--keys-only"])).Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Should().HaveCount(4, "one key per endpoint and one for the cluster");
-    }
-
-    [EtcdFact]
-    [Trait("Run", "quick")]
     public async Task Write_mode_none_leaves_the_revision_unchanged()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -102,19 +82,5 @@ public sealed class CheckTests
         output.Should()
             .Contain("NOT WRITABLE").And.Contain(
                 "quorum lost: 1 of 3 voting members responds, and quorum requires 2. Bring back").And.Contain(" is down");
-    }
-
-    [EtcdFact]
-    public async Task Discovery_finds_all_members_from_one_endpoint()
-    {
-        await using var etcd = await EtcdCluster.StartAsync();
-
-        var (code, output, errors) = await ExporterProcess.RunAsync(
-            ["check", "--endpoints", etcd.Members[0].Endpoint, "--discover", "-o", "table"]);
-
-        errors.Should().StartWith("writing one small key per endpoint under /etcd-probe/");
-
-        code.Should().Be(0, output);
-        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint)).And.Contain("No problems found.");
     }
 }

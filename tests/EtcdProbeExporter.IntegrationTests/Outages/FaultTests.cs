@@ -256,7 +256,7 @@ public sealed class FaultTests
             && s.ClusterMetric("success", ("operation", "get")) == 1,
         "the cluster is healthy");
 
-    /// <summary>Waits until the cluster is healthy and every series from before the fault is present again.</summary>
+    /// <summary>Waits until the cluster is healthy and every stable series from before the fault is present again.</summary>
     private static async Task<Scrape> WaitUntilRecoveredAsync(ExporterProcess exporter, EtcdCluster etcd, Scrape before)
     {
         await WaitUntilHealthyAsync(exporter, etcd);

@@ -2,7 +2,8 @@ namespace EtcdProbeExporter.IntegrationTests.Support;
 
 /// <summary>
 /// Tests that use every CPU run sequentially after all other tests. In parallel, they would distort each other's measurements and starve
-/// the members of other tests. They also need the trait Bound=machine, so that eng/test.sh runs them in a step of their own.
+/// the members of other tests. Tests that expect no finding at all run here too, because the load of other tests can make puts slow.
+/// Both kinds also need the trait Bound=machine, so that eng/test.sh runs them in a step of their own.
 /// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class ExclusiveTests

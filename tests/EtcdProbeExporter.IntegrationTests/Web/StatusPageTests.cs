@@ -7,6 +7,8 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Web;
 
 /// <summary>Tests the status page in a real browser during a real incident.</summary>
+[Collection(ExclusiveTests.Name)]
+[Trait("Bound", "machine")]
 public sealed class StatusPageTests
 {
     [BrowserFact]
