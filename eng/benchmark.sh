@@ -3,7 +3,7 @@
 # revisions and the Go prober. Run it on an idle machine. Results are in docs/performance.md.
 #   ./eng/benchmark.sh [REVISION...]    measure the working tree and each listed revision
 # BENCHMARK_FLEETS   ENDPOINTS:INTERVAL pairs (default: "3:5s 9:100ms 300:1s"; 3:5s is the default deployment)
-# BENCHMARK_FROZEN   numbers of three-member clusters that each get one member frozen (default: "133 167 233 333"; 0 skips this case)
+# BENCHMARK_FROZEN   numbers of three-member clusters that each get one member frozen (default: "133 167 233 300 333"; 0 skips it)
 # BENCHMARK_MEMBERS  endpoints per cluster; when set, only the exporter is measured (default: one cluster)
 # BENCHMARK_SILENT   number of endpoints to blackhole in a second measurement (default: none; requires root)
 # BENCHMARK_TURNS    number of runs per binary (default: 3)
@@ -61,7 +61,7 @@ for fleet in ${BENCHMARK_FLEETS-3:5s 9:100ms 300:1s}; do
   TMPDIR=$work dotnet "$benchmarks" whole "${fleet%%:*}" "${fleet##*:}" "${exporters[@]}"
 done
 
-for frozen in ${BENCHMARK_FROZEN:-133 167 233 333}; do
+for frozen in ${BENCHMARK_FROZEN:-133 167 233 300 333}; do
   [ "$frozen" != 0 ] || continue
   log_step "mass failure benchmark: $frozen clusters, with CPU 0 for the exporter alone"
   TMPDIR=$work taskset --cpu-list "1-$(($(nproc) - 1))" dotnet "$benchmarks" frozen "$frozen" "${exporters[@]}"
