@@ -20,6 +20,11 @@ updates:
     schedule:
       interval: weekly
 
+  - package-ecosystem: docker-compose
+    directory: /deploy/compose
+    schedule:
+      interval: weekly
+
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -1,9 +1,10 @@
 # Demo stack: three etcd members, the exporter, Prometheus, Alertmanager and Grafana, using this repository's rules and dashboards.
 #   docker compose -f deploy/compose/compose.yaml up --build
 # Status page http://localhost:10379/, Prometheus http://localhost:9090/, Alertmanager http://localhost:9093/, Grafana http://localhost:3000/
+# The ports are published only on loopback, because they have no authentication, and Grafana has its default password.
 # To simulate a hung member:  docker pause compose-etcd0-1   (resume with docker unpause)
 x-etcd: &etcd
-  image: gcr.io/etcd-development/etcd:v3.5.17
+  image: gcr.io/etcd-development/etcd:v3.6.16
   environment: &etcd-environment
     ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
     ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
@@ -30,24 +31,24 @@ services:
     build: { context: ../.. }
     command: [--endpoints, "etcd0:2379,etcd1:2379,etcd2:2379"]
     read_only: true
-    ports: ["10379:10379"]
+    ports: ["127.0.0.1:10379:10379"]
 
   prometheus:
-    image: quay.io/prometheus/prometheus:v3.5.0
+    image: quay.io/prometheus/prometheus:v3.13.4
     volumes:
       - ../prometheus:/etc/prometheus:ro
       - ../../rules:/rules:ro # prometheus.yml refers to this directory as ../../rules
-    ports: ["9090:9090"]
+    ports: ["127.0.0.1:9090:9090"]
 
   alertmanager:
-    image: quay.io/prometheus/alertmanager:v0.28.1
+    image: quay.io/prometheus/alertmanager:v0.34.1
     volumes: ["../../rules:/etc/alertmanager:ro"] # alertmanager.yml and its notification template
-    ports: ["9093:9093"]
+    ports: ["127.0.0.1:9093:9093"]
 
   grafana:
-    image: grafana/grafana:12.0.0
+    image: grafana/grafana:12.4.15
     environment: { GF_AUTH_ANONYMOUS_ENABLED: "true", GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer }
     volumes:
       - ../../grafana/provisioning:/etc/grafana/provisioning:ro
       - ../../grafana/dashboards:/var/lib/grafana/dashboards:ro
-    ports: ["3000:3000"]
+    ports: ["127.0.0.1:3000:3000"]
