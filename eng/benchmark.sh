@@ -14,7 +14,6 @@ set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
 require_dotnet
-install_packages etcd-server:etcd etcd-client:etcdctl util-linux:setsid
 "$root/eng/fetch-tools.sh" etcd-3.5
 work=$(mktemp -d)
 cleanup() {

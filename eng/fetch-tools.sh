@@ -73,12 +73,15 @@ obtain() {
   [ "$(sha256 "$file")" = "$expected" ] || die "$url has SHA-256 $(sha256 "$file"), expected '$expected'"
 }
 
-# unpack FILE DIRECTORY BINARY...: extracts the binaries of a package or an archive into DIRECTORY.
+# unpack FILE DIRECTORY BINARY...: extracts the binaries of a package or an archive into DIRECTORY. Of a Debian package, it also extracts
+# the other files, into DIRECTORY/package.
 unpack() {
   local file=$1 directory=$2
   shift 2
   case $file in
-    *.deb) dpkg-deb --fsys-tarfile "$file" | tar -x -C "$directory" --strip-components=3 "${@/#/./usr/bin/}" ;;
+    *.deb)
+      dpkg-deb --extract "$file" "$directory/package"
+      mv "$directory"/package/usr/bin/* "$directory" ;;
     *.conda) unzip -p "$file" 'pkg-*.tar.zst' | tar -x --zstd -C "$directory" --strip-components=1 "${@/#/bin/}" ;;
     *.tar.gz) tar -xzf "$file" -C "$directory" --strip-components=1 --wildcards "${@/#/*/}" ;;
     *) mv "$file" "$directory/$1" ;;
@@ -103,13 +106,19 @@ for tool; do
     IFS=, read -ra binaries <<<"$names"
     directory=$root/artifacts/$directory file=$work/${url##*/} pin="$checksum $url"
     if is_current "$directory" "$pin" "${binaries[@]}"; then continue; fi
-    packages=(curl:curl ca-certificates:update-ca-certificates)
+    packages=(curl:curl)
     [[ $url != *.conda ]] || packages+=(unzip:unzip zstd:zstd)
-    install_packages "${packages[@]}" || { unavailable+=("$tool"); break; }
+    [[ $url != *.deb ]] || packages+=(dpkg:dpkg-deb)
+    "$root/eng/unpack-packages.sh" "${packages[@]}" || { unavailable+=("$tool"); break; }
     log_step "fetching ${url##*/}"
     obtain "$source" "$checksum" "$url" "$file" || { unavailable+=("$tool"); break; }
     unpacked=$(mktemp -d -p "$work")
     unpack "$file" "$unpacked" "${binaries[@]}"
+    if [ -d "$unpacked/package/usr/share/prometheus" ]; then
+      # Debian builds Alertmanager without its embedded templates.
+      mkdir -p "${directory%/bin}/share"
+      cp -a "$unpacked/package/usr/share/prometheus" "${directory%/bin}/share/"
+    fi
     for binary in "${binaries[@]}"; do
       install -D "$unpacked/$binary" "$directory/$binary"
       echo "$pin" >"$directory/.$binary.pin"

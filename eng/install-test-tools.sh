@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Obtains the tools of the quick test run on Debian or Ubuntu. It installs missing system packages, as root or through sudo, and
-# downloads the tools that eng/tools.txt pins into artifacts/.
+# Obtains the tools of the quick test run on Debian or Ubuntu, without root. The tools that eng/tools.txt pins and the distribution's
+# missing ones all go into artifacts/. Only the full run installs anything on the system: git, faketime and a C compiler.
 #   ./eng/install-test-tools.sh --all             also obtain the tools of the full run; TEST_ALL=true has the same effect
 #   ./eng/install-test-tools.sh ... RELEASE...    also obtain these etcd releases, such as 3.7, unless ETCD_RELEASES provides them
-# If a tool cannot be obtained, as without sudo, its tests are skipped. With CI=true, or for a named RELEASE, that is an error.
+# If a tool cannot be obtained, its tests are skipped. With CI=true, or for a named RELEASE, that is an error.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -21,11 +21,11 @@ for parent in "${parents[@]}"; do
 done
 is_provided() { [[ " ${provided[*]} " == *" $1 "* ]]; }
 
-# The simulated nodes of the runbook tests use the user and the configuration file of the system's etcd package.
-packages=(etcd-server:etcd etcd-client:etcdctl prometheus:prometheus prometheus-alertmanager:amtool strace:strace iproute2:ip
-  nftables:nft faketime:faketime procps:pkill util-linux:setsid curl:curl ca-certificates:update-ca-certificates unzip:unzip zstd:zstd)
+unpacked=(strace:strace iproute2:ip iproute2:ss iproute2:tc nftables:nft procps:pgrep procps:pkill procps:ps procps:top
+  curl:curl jq:jq openssl:openssl unzip:unzip zstd:zstd)
+installed=()
 required=()
-optional=(etcd-3.5 promtool-old promtool-new helm kubectl)
+optional=(etcd-3.5 prometheus promtool-new helm kubectl)
 
 all=${TEST_ALL:-}
 for argument; do
@@ -36,7 +36,9 @@ for argument; do
   esac
 done
 if [ "$all" = true ]; then
-  packages+=(chromium:chromium g++:gcc git:git haproxy:haproxy)
+  installed+=(g++:gcc git:git faketime:faketime)
+  unpacked+=(haproxy:haproxy)
+  command -v google-chrome >/dev/null || unpacked+=(chromium:chromium)
   optional+=(etcd-3.5-root prometheus-new victoria-metrics kubernetes)
   for tool in etcd-3.4 etcd-3.6 etcd-3.7 kine; do
     is_provided "$tool" || optional+=("$tool")
@@ -47,9 +49,20 @@ allow_skipping() {
   [ "${CI:-}" != true ] || exit 1
   warn "the tests that need these tools will be skipped"
 }
-# Debian 12 includes promtool in the prometheus package, and later releases package it separately.
-{ install_packages "${packages[@]}" && install_packages promtool:promtool; } || allow_skipping
+# obtain SCRIPT [ARG...]: runs a script of this directory that exits with code 2 if a tool is unavailable.
+obtain() {
+  local code=0
+  with_progress downloading "$root/eng/$1" "${@:2}" || code=$?
+  case $code in
+    0) ;;
+    2) allow_skipping ;;
+    *) exit 1 ;;
+  esac
+}
+install_packages "${installed[@]}" || allow_skipping
+obtain unpack-packages.sh "${unpacked[@]}"
 [ ${#required[@]} = 0 ] || with_progress downloading "$root/eng/fetch-tools.sh" "${required[@]}"
-with_progress downloading "$root/eng/fetch-tools.sh" "${optional[@]}" || { [ $? = 2 ] && allow_skipping; } || exit 1
+obtain fetch-tools.sh "${optional[@]}"
+obtain fetch-alertmanager.sh
 # The API server tests look for helm next to kubectl.
 [[ ! -x $root/artifacts/helm/helm || ! -d $kubernetes/bin ]] || ln -sf ../../helm/helm "$kubernetes/bin/helm"

@@ -45,36 +45,42 @@ apt_install() {
   as_root apt-get update -qq && as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
 } 2>&1
 
-# install_packages PACKAGE:COMMAND...: installs each PACKAGE whose COMMAND is missing, without starting its services. Returns 1,
-# with a warning, if this user or this system cannot install packages.
-install_packages() {
-  local missing=() entry
+# missing_packages PACKAGE:COMMAND...: prints each PACKAGE whose COMMAND is missing.
+missing_packages() {
+  local entry
   for entry in "$@"; do
-    [ -n "$(type -P "${entry#*:}" || ls "/usr/sbin/${entry#*:}" 2>/dev/null)" ] || missing+=("${entry%%:*}")
+    type -P "${entry#*:}" >/dev/null || [ -e "/usr/sbin/${entry#*:}" ] || echo "${entry%%:*}"
   done
+}
+
+# install_packages PACKAGE:COMMAND...: installs each PACKAGE whose COMMAND is missing. Returns 1, with a warning, if this user or this
+# system cannot install packages. Use it only for what cannot run from artifacts/, such as a compiler. Never name a package that brings
+# a service or a user, because Debian enables a service when it installs one.
+install_packages() {
+  local missing output
+  mapfile -t missing < <(missing_packages "$@")
   [ ${#missing[@]} -gt 0 ] || return 0
+  log_step "installing these packages on this system: ${missing[*]}"
   if ! command -v apt-get >/dev/null || ! can_become_root; then
     warn "cannot install these packages without apt-get and root or sudo: ${missing[*]}"
     return 1
   fi
-  log_step "installing ${missing[*]}"
-  # Debian starts services on installation unless policy-rc.d forbids it. etcd and Prometheus would then occupy their default ports.
-  local policy=/usr/sbin/policy-rc.d created_policy=
-  if [ ! -e $policy ]; then
-    printf '#!/bin/sh\nexit 101\n' | as_root tee $policy >/dev/null
-    as_root chmod +x $policy
-    created_policy=1
+  if ! output=$(with_progress "installing packages" apt_install "${missing[@]}"); then
+    printf '%s\n' "$output" >&2
+    die "could not install ${missing[*]}"
   fi
-  local failed=0 output
-  output=$(with_progress "installing packages" apt_install "${missing[@]}") || failed=1
-  [ -z "$created_policy" ] || as_root rm -f $policy
-  [ $failed = 0 ] || { printf '%s\n' "$output" >&2; die "could not install ${missing[*]}"; }
 }
 
-# The Kubernetes binaries that eng/install-test-tools.sh downloads. They come first on PATH, because Ubuntu does not package kubectl and
-# Debian 12's is too old for the manifests.
+# The downloaded tools come first on PATH, because their versions are the tested ones. The test harness has the same list (Tools.cs).
+# The distribution's unpacked tools come last, because they only stand in for missing ones.
 kubernetes=$root/artifacts/kubernetes
-PATH=$kubernetes/bin:$PATH
+PATH=$kubernetes/bin:$root/artifacts/prometheus/usr/bin:$root/artifacts/alertmanager/bin:$PATH:$root/artifacts/system/launchers
+
+# use_etcd: puts etcd 3.5 first on PATH. Returns the exit code of eng/fetch-tools.sh.
+use_etcd() {
+  PATH=$root/artifacts/etcd-3.5/usr/bin:$PATH
+  "$root/eng/fetch-tools.sh" etcd-3.5
+}
 
 require_dotnet() {
   command -v dotnet >/dev/null || die "the .NET SDK is not on PATH: see https://dotnet.microsoft.com/download"

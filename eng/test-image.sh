@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the image from the Dockerfile and runs it against a real etcd member with the restrictions from deploy/kubernetes.
 # It needs no container registry: both base images are assembled from this system's compiler and SDK and from Debian's libraries.
-# Requires root and Debian.
+# Requires root, Debian and podman.
 #   ./eng/test-image.sh [amd64|arm64]     default: the host architecture; the other one is cross-compiled and runs under QEMU
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -18,7 +18,9 @@ esac
 [ -n "${IN_MOUNT_NAMESPACE:-}" ] || IN_MOUNT_NAMESPACE=1 exec unshare --mount "$0" "$@"
 
 require_dotnet
-install_packages etcd-server:etcd curl:curl podman:podman runc:runc g++:gcc ca-certificates:update-ca-certificates
+command -v podman >/dev/null || die "install podman first; this script does not, because the package enables services"
+install_packages curl:curl runc:runc g++:gcc ca-certificates:update-ca-certificates
+use_etcd
 name=etcd-probe-exporter
 version=$("$root/eng/version.sh")
 revision=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)

@@ -11,10 +11,9 @@ set -euo pipefail
 [ -n "${IN_MOUNT_NAMESPACE:-}" ] || IN_MOUNT_NAMESPACE=1 exec unshare --mount "$0" "$@"
 
 require_dotnet
-install_packages etcd-server:etcd curl:curl adduser:adduser util-linux:setpriv prometheus:prometheus jq:jq unzip:unzip openssl:openssl \
-  apache2-utils:htpasswd binutils:readelf
-# Debian has no helm, and its kubectl is too old for the kustomizations.
-"$root/eng/fetch-tools.sh" helm kubectl
+install_packages curl:curl adduser:adduser util-linux:setpriv jq:jq unzip:unzip openssl:openssl apache2-utils:htpasswd binutils:readelf
+use_etcd
+"$root/eng/fetch-tools.sh" prometheus helm kubectl
 PATH=$root/artifacts/helm:$PATH
 name=etcd-probe-exporter
 version=$("$root/eng/version.sh")

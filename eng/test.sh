@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the test dependencies, builds, and runs the unit tests, a sample of the rule tests and the quick integration tests on etcd 3.5.
+# Fetches the test tools, builds, and runs the unit tests, a sample of the rule tests and the quick integration tests on etcd 3.5.
 # It lists the tests that it skips because a tool or a permission is missing. With CI=true, a skipped test fails the run.
 # The last line of output is 'N passed, N failed[, N skipped]'.
 #   ./eng/test.sh --all [RELEASE...]    run the analyzers, all randomized cases, all rule and integration tests (against the native binary) and
@@ -7,7 +7,7 @@
 #                                       (only the quick ones on a RELEASE that is neither first nor last)
 #   ./eng/test.sh --release RELEASE     run only the release-dependent integration tests, on that etcd release
 # Results go to artifacts/test-results. If a pinned Debian package is unavailable, the suite's current signed version is used, with a
-# warning. DEBIAN_MIRROR selects another mirror. Prometheus 2, Alertmanager and Chromium are the distribution's own packages.
+# warning. DEBIAN_MIRROR selects another mirror.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -33,7 +33,7 @@ step() { log_step "[${SECONDS}s] $*"; }
 # Background jobs ignore Ctrl+C, so they are stopped explicitly.
 stop_tree() {
   local child children
-  children=$(pgrep -P "$1" || true)
+  children=$(grep -ls "^PPid:\s$1$" /proc/[0-9]*/status | cut -d / -f 3 || true) # pgrep may not have been unpacked yet.
   kill "$1" 2>/dev/null || true
   for child in $children; do stop_tree "$child"; done
 }

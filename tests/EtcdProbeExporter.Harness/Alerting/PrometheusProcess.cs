@@ -25,7 +25,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
         StartAsync(exporter, "prometheus", arguments);
 
     /// <param name="exporter">The exporter to scrape every second.</param>
-    /// <param name="binary">The name of the system's Prometheus binary, or <see cref="Tools.NewerPrometheus"/>.</param>
+    /// <param name="binary">"prometheus" for the oldest supported release, or <see cref="Tools.NewerPrometheus"/>.</param>
     /// <param name="arguments">Additional arguments.</param>
     public static Task<PrometheusProcess> StartAsync(ExporterProcess exporter, string binary, IReadOnlyList<string> arguments) =>
         StartAsync($$"""

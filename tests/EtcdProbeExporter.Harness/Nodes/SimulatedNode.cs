@@ -51,7 +51,7 @@ internal sealed class SimulatedNode : IAsyncDisposable
         [
             "--mount", "--net", "--uts", "--pid", "--fork", "--mount-proc", "--kill-child",
             "bash", Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Harness/Nodes/init.sh"), $"m{number}", sharedDirectory,
-            release.Etcd, .. new[] { release.Etcdctl, release.RestoreTool }.Distinct(), .. kubernetes,
+            Tools.UnpackedSystem, release.Etcd, .. new[] { release.Etcdctl, release.RestoreTool }.Distinct(), .. kubernetes,
         ]);
         await Condition.EventuallyAsync(
             () => init.HasExited
@@ -110,7 +110,8 @@ internal sealed class SimulatedNode : IAsyncDisposable
     private string[] Enter(params string[] command) =>
     [
         "--target", ProcessId, "--mount", "--net", "--uts", $"--pid=/proc/{ProcessId}/ns/pid_for_children",
-        "/run/node/bin/env", "-i", "PATH=/run/node/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/run/node", "LANG=C.UTF-8", .. command,
+        "/run/node/bin/env", "-i", "PATH=/run/node/bin:/usr/sbin:/usr/bin:/sbin:/bin:/run/node/system/launchers",
+        "HOME=/run/node", "LANG=C.UTF-8", .. command,
     ];
 }
 

@@ -1,15 +1,19 @@
 #!/bin/bash
 # PID 1 of a SimulatedNode. Hides the machine's configuration and state, then stands in for the kubelet.
-# Usage: init.sh HOSTNAME SHARED_DIRECTORY ETCD [TOOL...]
+# Usage: init.sh HOSTNAME SHARED_DIRECTORY UNPACKED_SYSTEM ETCD [TOOL...]
 set -euo pipefail
 [ $$ = 1 ] || { echo "must run in new namespaces" >&2; exit 1; }
-name=$1 shared=$2 etcd=$3
-shift 3
+name=$1 shared=$2 system=$3 etcd=$4
+shift 4
 
 mount --make-rprivate /
 mount -t tmpfs -o mode=755 tmpfs /run
-mkdir -p /run/node/{bin,containers,upper,work} /run/shared
+mkdir -p /run/node/{bin,containers,system,usr-bin,upper,work} /run/shared
 mount --bind "$shared" /run/shared
+[ ! -d "$system" ] || mount --bind -o ro "$system" /run/node/system
+PATH=$PATH:/run/node/system/launchers
+touch /run/node/usr-bin/etcd
+mount -t overlay -o lowerdir=/run/node/usr-bin:/usr/bin overlay /usr/bin
 mount --bind "$etcd" /usr/bin/etcd # The path in Debian's unit.
 for tool in "$@"; do
   touch "/run/node/bin/${tool##*/}"
@@ -19,6 +23,7 @@ ln -s /usr/bin/env /run/node/bin/env
 install "${0%/*}/systemctl.sh" /run/node/bin/systemctl
 install "${0%/*}/crictl.sh" /run/node/bin/crictl
 install "${0%/*}/journalctl.sh" /run/node/bin/journalctl
+cp "${0%/*}/etcd.service" /run/node/
 
 mount -t overlay -o lowerdir=/etc,upperdir=/run/node/upper,workdir=/run/node/work overlay /etc
 mount -t tmpfs tmpfs /dev/shm # faketime names its semaphores by process ID, which is not unique across nodes.
@@ -26,8 +31,12 @@ mkdir -p /etc/kubernetes /etc/etcd
 for directory in /etc/kubernetes /etc/etcd /var/lib /var/log /var/tmp /srv; do
   mount -t tmpfs -o mode=755 tmpfs "$directory"
 done
-sed -i '/^[^#]/d' /etc/default/etcd # The packaged file has only comments.
-install -d -m 700 -o etcd -g etcd /var/lib/etcd # As the package's postinst does.
+
+# Debian's etcd-server package would create this user, file and directory.
+id etcd >/dev/null 2>&1 || useradd --system --user-group --no-log-init --home-dir /var/lib/etcd etcd
+echo '## etcd(1) daemon options' >/etc/default/etcd
+install -d -m 700 -o etcd -g etcd /var/lib/etcd
+
 echo "$name" >/proc/sys/kernel/hostname
 ip link set lo up
 echo ready

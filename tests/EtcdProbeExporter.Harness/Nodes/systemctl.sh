@@ -2,7 +2,7 @@
 # Stands in for systemctl on a SimulatedNode, where systemd cannot run. It starts etcd as Debian's packaged unit specifies.
 # The output of "show" follows print_property in systemd's src/systemctl/systemctl-show.c.
 set -euo pipefail
-unit=/lib/systemd/system/etcd.service pid_file=/run/etcd.pid
+unit=/run/node/etcd.service pid_file=/run/etcd.pid
 
 directive() { [ ! -e /run/node/no-unit ] || return 0; sed -n "s/%H/$HOSTNAME/; s/%p/etcd/; s/^$1=//p" $unit; }
 is_active() { [ -s $pid_file ] && [ -e "/proc/$(<$pid_file)" ]; }

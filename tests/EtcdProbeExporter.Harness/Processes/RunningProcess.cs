@@ -42,6 +42,7 @@ internal sealed class RunningProcess : IAsyncDisposable
             info.ArgumentList.Add(argument);
         }
 
+        info.Environment["PATH"] = Tools.SearchPath;
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
         {
             info.Environment[name] = value;

@@ -3,7 +3,7 @@ namespace EtcdProbeExporter.Harness.Processes;
 /// <summary>Locates the external tools that tests need.</summary>
 internal static class Tools
 {
-    /// <summary>Prometheus 3, which is installed alongside the system's Prometheus.</summary>
+    /// <summary>Prometheus 3, which is tested in addition to the oldest supported Prometheus.</summary>
     public const string NewerPrometheus = "prometheus-new";
 
     /// <summary>The promtool of the oldest supported Prometheus, as pinned in eng/tools.txt.</summary>
@@ -15,16 +15,30 @@ internal static class Tools
     /// <summary>The name of the installed browser. GitHub's runners have Chrome, and Debian has Chromium.</summary>
     public static string Browser => Find("google-chrome") is null ? "chromium" : "google-chrome";
 
-    public static string? Find(string tool) => (Environment.GetEnvironmentVariable("PATH") ?? "")
+    /// <summary>The directory in which eng/unpack-packages.sh puts the distribution's tools that are not installed.</summary>
+    public static string UnpackedSystem => GetArtifactPath("system");
+
+    /// <summary>The PATH of child processes. Like that of eng/lib.sh, it includes the downloaded tools.</summary>
+    public static string SearchPath => string.Join(
+        ':',
+        GetArtifactPath("prometheus/usr/bin"),
+        GetArtifactPath("alertmanager/bin"),
+        Environment.GetEnvironmentVariable("PATH"),
+        "/usr/sbin",
+        Path.Combine(UnpackedSystem, "launchers"));
+
+    public static string? Find(string tool) => SearchPath
         .Split(':')
-        .Append("/usr/sbin")
         .Select(directory => Path.Combine(directory, tool))
         .FirstOrDefault(File.Exists);
 
     /// <summary>Returns the path of a Prometheus or VictoriaMetrics binary that eng/install-test-tools.sh unpacks.</summary>
-    public static string GetUnpackedPath(string tool) => Path.Combine(Repository.Root, "artifacts", tool switch
+    public static string GetUnpackedPath(string tool) => GetArtifactPath(tool switch
     {
-        NewerPrometheus or OldestPromtool or NewestPromtool => $"{tool}/usr/bin/{tool.Split('-')[0]}",
+        OldestPromtool => "prometheus/usr/bin/promtool",
+        NewerPrometheus or NewestPromtool => $"{tool}/usr/bin/{tool.Split('-')[0]}",
         _ => $"victoria-metrics/usr/bin/{tool}",
     });
+
+    private static string GetArtifactPath(string path) => Path.Combine(Repository.Root, "artifacts", path);
 }

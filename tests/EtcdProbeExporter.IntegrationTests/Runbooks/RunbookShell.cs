@@ -117,7 +117,7 @@ internal sealed class RunbookShell : IDisposable
         {
             ["PATH"] = BinDirectory,
             ["CALLS"] = callsFile,
-            ["REAL_PATH"] = Environment.GetEnvironmentVariable("PATH")!,
+            ["REAL_PATH"] = Tools.SearchPath,
             ["REAL_EXPORTER"] = string.Join(' ', ExporterProcess.Command),
         };
         await using var shell = RunningProcess.Start("/bin/bash", ["-uc", $"cd '{WorkingDirectory}'\n{script}"], environment);

@@ -35,8 +35,8 @@ public sealed class AlertingFactAttribute(params string[] requirements)
 /// <summary>A fact that also needs etcd and the permission to create namespaces and mounts.</summary>
 public class RootFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Root, .. requirements]);
 
-/// <summary>A fact that runs simulated nodes, which use the user and the configuration file of the system's etcd package.</summary>
-public sealed class NodeFactAttribute(params string[] requirements) : RootFactAttribute(["etcd", "ip", "pgrep", .. requirements]);
+/// <summary>A fact that runs simulated nodes.</summary>
+public sealed class NodeFactAttribute(params string[] requirements) : RootFactAttribute(["useradd", "ip", "pgrep", .. requirements]);
 
 /// <summary>A fact that also needs etcd and the Kubernetes binaries.</summary>
 public class KubernetesFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Kubernetes, .. requirements]);

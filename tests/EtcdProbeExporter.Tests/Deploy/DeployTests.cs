@@ -51,7 +51,6 @@ public sealed class DeployTests
     [InlineData("deploy/prometheus/prometheus.yml")]
     [InlineData("deploy/kubernetes/operator/servicemonitor.yaml")]
     [InlineData("deploy/kubernetes/operator/scrapeconfig.yaml")]
-    [InlineData("eng/demo.sh")]
     public void Scrape_job_names_do_not_match_the_etcd_mixin_selector(string file)
     {
         var jobs = Regex.Matches(
@@ -82,6 +81,28 @@ public sealed class DeployTests
             .Select(m => Path.GetFullPath(m.Groups[1].Value, directory)).ToList();
 
         mounts.Should().HaveCount(5).And.OnlyContain(m => File.Exists(m) || Directory.Exists(m));
+    }
+
+    [Fact]
+    public void Compose_file_publishes_ports_only_on_loopback()
+    {
+        var lines = File.ReadAllLines(Path.Combine(DeployDirectory, "compose/compose.yaml"));
+
+        lines.Where(line => line.Contains("ports:", StringComparison.Ordinal))
+            .Should().HaveCount(4).And.OnlyContain(line => Regex.IsMatch(line, @"\[""127\.0\.0\.1:\d+:\d+""\]$"));
+    }
+
+    [Fact]
+    public void Scripts_install_no_server_package()
+    {
+        var installations =
+            from script in Directory.GetFiles(Path.Combine(Repository.Root, "eng"), "*.sh", SearchOption.AllDirectories)
+            from line in File.ReadLines(script)
+            where Regex.IsMatch(line, @"install_packages |installed\+?=")
+            select line;
+
+        installations.Should().NotBeEmpty()
+            .And.NotContain(line => Regex.IsMatch(line, @"\b(etcd|prometheus|haproxy|podman|chromium)[\w-]*:"));
     }
 
     [Fact]
