@@ -49,6 +49,29 @@ internal sealed class ManualTimeProvider : TimeProvider
         }
     }
 
+    /// <summary>Whether a timer other than a delay is pending. That is usually the timeout of a request in flight.</summary>
+    public bool HasPendingTimeout => FindTimers(timer => !timer.IsDelay).Count > 0;
+
+    /// <summary>Returns whether a timer that was started with this duration is pending.</summary>
+    public bool HasTimer(TimeSpan duration) => FindTimers(timer => timer.Duration == duration).Count > 0;
+
+    /// <summary>
+    /// Fires each timer that is started with this duration, until the condition holds. The clock does not advance, so requests with
+    /// other timeouts can take any amount of real time.
+    /// </summary>
+    public Task FireTimersUntilAsync(TimeSpan duration, Func<bool> condition, string description) => Condition.EventuallyAsync(
+        () =>
+        {
+            foreach (var timer in FindTimers(timer => timer.Duration == duration))
+            {
+                timer.Dispose();
+                timer.Fire();
+            }
+
+            return condition();
+        },
+        description);
+
     /// <summary>
     /// Advances the clock in one step, as a process that gets no CPU time sees it. Timers that became due fire late, at the new time.
     /// </summary>
@@ -87,9 +110,22 @@ internal sealed class ManualTimeProvider : TimeProvider
         }
     }
 
+    private List<ManualTimer> FindTimers(Predicate<ManualTimer> predicate)
+    {
+        lock (_lock)
+        {
+            return _timers.FindAll(predicate);
+        }
+    }
+
     private sealed class ManualTimer(ManualTimeProvider time, TimerCallback callback, object? state) : ITimer
     {
         public DateTimeOffset DueAt { get; private set; }
+
+        public TimeSpan Duration { get; private set; }
+
+        // Task.Delay passes a plain task as the state. WaitAsync passes a generic task, and a CancellationTokenSource passes itself.
+        public bool IsDelay => state is Task && !state.GetType().IsGenericType;
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
@@ -99,6 +135,7 @@ internal sealed class ManualTimeProvider : TimeProvider
                 if (dueTime != Timeout.InfiniteTimeSpan)
                 {
                     DueAt = time._now + dueTime;
+                    Duration = dueTime;
                     time._timers.Add(this);
                 }
             }

@@ -22,13 +22,14 @@ internal sealed class ProbeTrafficGenerator(Uri address, TlsCredentials? tls, Ti
     private async Task RunCallsAsync(CancellationToken stop)
     {
         using var timer = new PeriodicTimer(interval);
-        while (!stop.IsCancellationRequested)
+        do
         {
             var startedAt = Stopwatch.GetTimestamp();
             var result = await _connection.StatusAsync(timeout, cancellationToken: CancellationToken.None);
             Results.Enqueue((result.Failure, Stopwatch.GetElapsedTime(startedAt)));
             await timer.WaitForNextTickAsync(CancellationToken.None);
         }
+        while (!stop.IsCancellationRequested); // On a busy machine, a short run can be stopped before its first call.
     }
 
     private async Task RunWatchesAsync(CancellationToken stop)

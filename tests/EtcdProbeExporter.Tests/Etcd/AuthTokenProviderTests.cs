@@ -140,7 +140,7 @@ public sealed class AuthTokenProviderTests
         using var others = new SemaphoreSlim(0);
         server.Handlers["Authenticate"] = _ =>
         {
-            others.Wait(TimeSpan.FromSeconds(30)).Should().BeTrue();
+            others.Wait(Condition.Deadline).Should().BeTrue();
             return new AuthenticateResponse { Token = "first" };
         };
 
@@ -158,7 +158,7 @@ public sealed class AuthTokenProviderTests
         using var ready = new SemaphoreSlim(0);
         server.Handlers["Authenticate"] = _ =>
         {
-            ready.Wait(TimeSpan.FromSeconds(30)).Should().BeTrue();
+            ready.Wait(Condition.Deadline).Should().BeTrue();
             return new AuthenticateResponse { Token = "first" };
         };
         var call = _provider.GetTokenAsync(server.Connection, TimeSpan.FromSeconds(4), default);
@@ -181,7 +181,7 @@ public sealed class AuthTokenProviderTests
         using var ready = new SemaphoreSlim(0);
         server.Handlers["Authenticate"] = _ =>
         {
-            ready.Wait(TimeSpan.FromSeconds(30)).Should().BeTrue();
+            ready.Wait(Condition.Deadline).Should().BeTrue();
             return new AuthenticateResponse { Token = "first" };
         };
         using var stop = new CancellationTokenSource();

@@ -140,7 +140,7 @@ public sealed class ConnectionRecoveryTests : IAsyncLifetime, IDisposable
 
     private async Task StatusUntilAsync(Func<bool> predicate)
     {
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var deadline = new CancellationTokenSource(Condition.Deadline);
         do
         {
             deadline.IsCancellationRequested.Should().BeFalse("the condition must be met before the deadline");

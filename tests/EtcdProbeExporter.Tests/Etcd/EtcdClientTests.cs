@@ -230,6 +230,7 @@ public sealed class EtcdClientTests
         var put = server.Client.PutAsync(Key, Value, 1, Timeout, default);
         _time.Advance(Timeout / 2);
         await Condition.EventuallyAsync(() => server.Methods.Count() == 3, "a second authentication has started");
+        await Condition.EventuallyAsync(() => _time.HasTimer(Timeout / 2), "the put waits for the rest of its timeout");
         _time.Advance(Timeout / 2);
 
         (await put).Failure!.Detail.Should().Be("authentication timed out after 10s", "a write waits for its token");
@@ -261,8 +262,8 @@ public sealed class EtcdClientTests
         server.Handlers["Watch"] = _ => null;
 
         var opening = server.Client.WatchAsync(Key, 0, Timeout, default);
-        await Condition.EventuallyAsync(() => server.Methods.Contains("Watch") && _time.PendingTimerCount > 0, "the watch is opening");
-        _time.Advance(TimeSpan.FromSeconds(7));
+        await Condition.EventuallyAsync(() => server.Methods.Contains("Watch"), "the watch is opening");
+        await _time.FireTimersUntilAsync(TimeSpan.FromSeconds(7), () => opening.IsCompleted, "the watch times out");
 
         (await opening).Failure!.Detail.Should().Be("no response within 7s");
         server.Requests[1].Token.Should().Be("first");

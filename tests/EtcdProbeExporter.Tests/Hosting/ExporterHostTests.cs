@@ -13,10 +13,8 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
 {
     private const string Writable = "etcd_probe_cluster_writable";
 
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
-
     private readonly CancellationTokenSource _stopping = new();
-    private readonly HttpClient _client = new() { Timeout = Deadline };
+    private readonly HttpClient _client = new() { Timeout = Condition.Deadline };
     private FakeEtcdMember _seed = null!;
     private FakeEtcdMember _peer = null!;
     private Task<int> _running = Task.FromResult(0);
@@ -44,7 +42,7 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
         var failing = await ScrapeUntilAsync(scrape => scrape.Value(Writable) == 0);
         failing.Value("etcd_probe_exporter_log_lines_dropped_total").Should().Be(0);
         await _stopping.CancelAsync();
-        (await _running.WaitAsync(Deadline)).Should().Be(ExitCode.Success);
+        (await _running.WaitAsync(Condition.Deadline)).Should().Be(ExitCode.Success);
     }
 
     [Theory]
@@ -193,7 +191,7 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
     public async Task DisposeAsync()
     {
         await _stopping.CancelAsync();
-        await _running.WaitAsync(Deadline);
+        await _running.WaitAsync(Condition.Deadline);
         await _seed.DisposeAsync();
         await _peer.DisposeAsync();
     }
@@ -249,7 +247,7 @@ public sealed class ExporterHostTests : IAsyncLifetime, IDisposable
 
     private async Task<ExpositionText> ScrapeUntilAsync(Func<ExpositionText, bool> predicate)
     {
-        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Deadline; await Task.Delay(20))
+        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Condition.Deadline; await Task.Delay(20))
         {
             _running.IsCompleted.Should().BeFalse("the exporter must be running");
             try

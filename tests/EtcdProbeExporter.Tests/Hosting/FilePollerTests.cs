@@ -22,7 +22,7 @@ public sealed class FilePollerTests
 
         for (var second = 0; second < 100; second++)
         {
-            SpinWait.SpinUntil(() => time.PendingTimerCount > 0, TimeSpan.FromSeconds(10)).Should().BeTrue("the poller is waiting");
+            SpinWait.SpinUntil(() => time.PendingTimerCount > 0, Condition.Deadline).Should().BeTrue("the poller is waiting");
             time.Advance(TimeSpan.FromSeconds(1));
         }
 

@@ -179,7 +179,7 @@ public sealed class JournalTests : IDisposable
             for (var round = 0; round < 300; round++)
             {
                 file.Append(line);
-                barrier.SignalAndWait(TimeSpan.FromSeconds(30)).Should().BeTrue();
+                barrier.SignalAndWait(Condition.Deadline).Should().BeTrue();
             }
         })));
 

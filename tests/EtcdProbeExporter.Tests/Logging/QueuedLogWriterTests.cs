@@ -11,7 +11,7 @@ public sealed class QueuedLogWriterTests
         using var output = new BlockedWriter();
         await using var writer = new QueuedLogWriter(output, TimeProvider.System);
         WriteLines(writer, 0, 1);
-        await output.Blocked.WaitAsync(TimeSpan.FromSeconds(30));
+        await output.Blocked.WaitAsync(Condition.Deadline);
 
         WriteLines(writer, 1, QueuedLogWriter.Capacity + 5);
 

@@ -47,9 +47,9 @@ public sealed class HedgedCallTests
 
         _time.Advance(HedgeDelay);
 
-        (await run.WaitAsync(TimeSpan.FromSeconds(10))).Should().Equal(1);
+        (await run.WaitAsync(Condition.Deadline)).Should().Equal(1);
         _attempted.Should().Equal(0, 1);
-        await firstCanceled.Task.WaitAsync(TimeSpan.FromSeconds(10));
+        await firstCanceled.Task.WaitAsync(Condition.Deadline);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class HedgedCallTests
 
         slow.SetResult(7);
 
-        (await run.WaitAsync(TimeSpan.FromSeconds(10))).Should().Equal(7);
+        (await run.WaitAsync(Condition.Deadline)).Should().Equal(7);
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class HedgedCallTests
 
         await stop.CancelAsync();
 
-        var act = () => run.WaitAsync(TimeSpan.FromSeconds(10));
+        var act = () => run.WaitAsync(Condition.Deadline);
         await act.Should().ThrowAsync<OperationCanceledException>();
     }
 
@@ -112,7 +112,7 @@ public sealed class HedgedCallTests
             _time.Advance(HedgeDelay);
         }
 
-        (await run.WaitAsync(TimeSpan.FromSeconds(10))).Should().Equal(4);
+        (await run.WaitAsync(Condition.Deadline)).Should().Equal(4);
         canceled.Should().StartWith([0, 1]).And.HaveCount(4);
     }
 

@@ -43,7 +43,7 @@ public sealed class OperationStateTests
 
         try
         {
-            (await BlockingCall.Start(state.GetInFlightDuration).WaitAsync(TimeSpan.FromSeconds(10))).Should().Be(TimeSpan.Zero);
+            (await BlockingCall.Start(state.GetInFlightDuration).WaitAsync(Condition.Deadline)).Should().Be(TimeSpan.Zero);
         }
         finally
         {

@@ -146,7 +146,7 @@ public sealed class ProbeSchedulerTests : IDisposable
         var loop = CreateScheduler(ProbeAsync, (_, _) => { })
             .RunAsync(schedule, _stop.Token);
         await AdvanceToNextTickAsync();
-        (await receivedToken.Task.WaitAsync(TimeSpan.FromSeconds(10))).IsCancellationRequested.Should().BeFalse();
+        (await receivedToken.Task.WaitAsync(Condition.Deadline)).IsCancellationRequested.Should().BeFalse();
 
         await StopAsync(loop);
 
@@ -171,7 +171,7 @@ public sealed class ProbeSchedulerTests : IDisposable
     private async Task StopAsync(Task loop)
     {
         await _stop.CancelAsync();
-        await loop.WaitAsync(TimeSpan.FromSeconds(10));
+        await loop.WaitAsync(Condition.Deadline);
     }
 
     private ProbeScheduler CreateScheduler(Func<Tick, CancellationToken, Task> probe, Action<Tick, SkipReason> onSkipped) =>

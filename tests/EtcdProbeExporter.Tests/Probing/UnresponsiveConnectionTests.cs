@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
@@ -15,9 +14,11 @@ namespace EtcdProbeExporter.Tests.Probing;
 /// <summary>Tests reconnection when an address accepts connections but never responds, and the DNS name may have moved.</summary>
 public sealed class UnresponsiveConnectionTests : IDisposable
 {
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan RequestTimeout = Condition.Deadline;
 
     private readonly TcpListener _unresponsiveListener = new(IPAddress.Parse("127.0.0.2"), 0);
+    private readonly List<Socket> _accepted = [];
+    private readonly ManualTimeProvider _time = new();
     private readonly CancellationTokenSource _stop = new();
     private volatile string _resolvedAddress = "127.0.0.2";
     private int _validationCount;
@@ -30,27 +31,23 @@ public sealed class UnresponsiveConnectionTests : IDisposable
     [LinuxFact]
     public async Task Moved_member_is_reached_while_its_old_address_is_unresponsive()
     {
-        using var connection = Start();
-        (await StatusAsync(connection)).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        using var connection = CreateConnection();
+        await StayIdleForTwoTimeoutsAsync(connection);
         await using var moved = await GrpcTestServer.StartAsync(
             context => GrpcTestServer.RespondAsync(context, new StatusResponse { Header = new ResponseHeader { MemberId = 3 } }),
             listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), Port));
         _resolvedAddress = "127.0.0.3";
 
-        GrpcCallResult<StatusResponse> response = default;
-        for (var i = 0; i < 20 && !response.IsOk; i++)
-        {
-            response = await StatusAsync(connection);
-        }
+        await connection.RotateIfNeededAsync(ValidateAsync, _stop.Token).WaitAsync(Condition.Deadline);
 
-        response.IsOk.Should().BeTrue();
+        (await StatusAsync(connection).WaitAsync(Condition.Deadline)).IsOk.Should().BeTrue();
     }
 
     [LinuxFact]
     public async Task Moved_member_with_a_hung_backend_is_reached_through_MemberList()
     {
-        using var connection = Start();
-        (await StatusAsync(connection)).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        using var connection = CreateConnection();
+        await StayIdleForTwoTimeoutsAsync(connection);
         await using var moved = await GrpcTestServer.StartAsync(
             context => context.Request.Path.Value!.EndsWith("MemberList", StringComparison.Ordinal)
                 ? GrpcTestServer.RespondAsync(context, new MemberListResponse())
@@ -58,50 +55,53 @@ public sealed class UnresponsiveConnectionTests : IDisposable
             listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), Port));
         _resolvedAddress = "127.0.0.3";
 
-        GrpcCallResult<MemberListResponse> response = default;
-        for (var i = 0; i < 20 && !response.IsOk; i++)
-        {
-            (await StatusAsync(connection)).IsOk.Should().BeFalse();
-            response = await connection.UseAsync(client => client.LocalMemberListAsync(RequestTimeout, CancellationToken.None));
-        }
+        var rotation = connection.RotateIfNeededAsync(ValidateAsync, _stop.Token);
+        await Condition.EventuallyAsync(() => Volatile.Read(ref _validationCount) == 1, "the member list has been received");
+        await TimeOutAsync(rotation);
 
-        response.IsOk.Should().BeTrue();
+        var memberList = connection.UseAsync(client => client.LocalMemberListAsync(RequestTimeout, _stop.Token));
+        (await memberList.WaitAsync(Condition.Deadline)).IsOk.Should().BeTrue();
     }
 
     [LinuxFact]
     public async Task Reconnects_to_an_unresponsive_member_are_rate_limited()
     {
-        using var connection = Start();
-        for (var i = 0; i < 10; i++)
+        using var connection = CreateConnection();
+        await StayIdleForTwoTimeoutsAsync(connection);
+
+        var reconnectedAtMs = new List<int>();
+        for (var elapsedMs = 0; elapsedMs < 4000; elapsedMs += 500)
         {
-            (await StatusAsync(connection)).IsOk.Should().BeFalse();
+            // The check completes synchronously unless it opens a connection.
+            var rotation = connection.RotateIfNeededAsync(ValidateAsync, _stop.Token);
+            if (!rotation.IsCompleted)
+            {
+                await AcceptAsync();
+                reconnectedAtMs.Add(elapsedMs);
+            }
+
+            await TimeOutAsync(rotation);
+            _time.Advance(TimeSpan.FromMilliseconds(500));
         }
 
-        var reconnects = -1; // The first connection is the original one.
-        for (; _unresponsiveListener.Pending(); reconnects++)
-        {
-            using var accepted = await _unresponsiveListener.AcceptSocketAsync();
-        }
-
-        reconnects.Should().BeInRange(1, 3, "reconnects occur after two timeouts, 1s later and 2s after that");
+        reconnectedAtMs.Should().Equal([0, 1000, 3000], "reconnects occur after two timeouts, 1s later and 2s after that");
         _validationCount.Should().Be(0, "only the member list is requested until the member responds");
     }
 
     [LinuxFact]
     public async Task Network_delay_is_not_measured_on_a_connection_that_stays_unresponsive()
     {
-        var time = new ManualTimeProvider();
         var cluster = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { Timeout = RequestTimeout } };
         using var endpoint = TestDependencies.CreateEndpointContext(
-            TestDependencies.CreateClusterContext(cluster, time), new EndpointAddress("http", "127.0.0.2", Port));
+            TestDependencies.CreateClusterContext(cluster, _time), new EndpointAddress("http", "127.0.0.2", Port));
         var (probe, pendingCall) = (new NetworkDelayProbe(endpoint), new TaskCompletionSource<ProbeResult>());
         var client = endpoint.Connection.Current.Client;
-        time.Advance(TimeSpan.FromSeconds(1));
+        _time.Advance(TimeSpan.FromSeconds(1));
         _ = client.StatusAsync(RequestTimeout, _stop.Token);
 
         probe.RaceAsync(pendingCall.Task, client, _stop.Token).IsCompleted.Should().BeFalse("the first slow call is raced");
-        time.Advance(RequestTimeout);
-        await probe.RaceAsync(pendingCall.Task, client, _stop.Token).WaitAsync(TimeSpan.FromSeconds(10));
+        _time.Advance(RequestTimeout);
+        await probe.RaceAsync(pendingCall.Task, client, _stop.Token).WaitAsync(Condition.Deadline);
     }
 
     [LinuxFact]
@@ -132,6 +132,7 @@ public sealed class UnresponsiveConnectionTests : IDisposable
     {
         _stop.Cancel();
         _stop.Dispose();
+        _accepted.ForEach(socket => socket.Dispose());
         _unresponsiveListener.Dispose();
     }
 
@@ -140,7 +141,29 @@ public sealed class UnresponsiveConnectionTests : IDisposable
     private static Task<GrpcCallResult<StatusResponse>> StatusAsync(RotatingConnection connection) =>
         connection.UseAsync(client => client.StatusAsync(RequestTimeout, CancellationToken.None));
 
-    private RotatingConnection Start()
+    /// <summary>Waits until the client has connected and sent data. An earlier timeout would count as a connection failure.</summary>
+    private async Task AcceptAsync()
+    {
+        var socket = await _unresponsiveListener.AcceptSocketAsync().WaitAsync(Condition.Deadline);
+        _accepted.Add(socket);
+        await Condition.EventuallyAsync(() => socket.Available > 0, "the client has sent data");
+    }
+
+    private async Task<T> TimeOutAsync<T>(Task<T> call)
+    {
+        await _time.FireTimersUntilAsync(RequestTimeout, () => call.IsCompleted, "the request times out");
+        return await call;
+    }
+
+    private async Task StayIdleForTwoTimeoutsAsync(RotatingConnection connection)
+    {
+        var status = StatusAsync(connection);
+        await AcceptAsync();
+        (await TimeOutAsync(status)).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        _time.Advance(RequestTimeout * 2);
+    }
+
+    private RotatingConnection CreateConnection()
     {
         var cluster = new ClusterConfiguration
         {
@@ -148,16 +171,11 @@ public sealed class UnresponsiveConnectionTests : IDisposable
             Endpoints = [new EndpointAddress("http", "etcd.test", Port)],
             Probe = new ProbeConfiguration { Interval = TimeSpan.FromMilliseconds(100), Timeout = RequestTimeout },
         };
-        var context = TestDependencies.CreateClusterContext(cluster) with
+        var context = TestDependencies.CreateClusterContext(cluster, _time) with
         {
             Resolver = (_, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(_resolvedAddress)]),
         };
-        var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
-        var loops = new LoopGroup(context.Time);
-        loops.AddRecurring(TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), token =>
-            connection.RotateIfNeededAsync(ValidateAsync, token));
-        _ = loops.RunAsync(_stop.Token);
-        return connection;
+        return new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
     }
 
     private async Task<string?> ValidateAsync(EtcdClient client, CancellationToken cancellationToken)

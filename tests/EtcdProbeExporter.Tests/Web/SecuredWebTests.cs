@@ -128,7 +128,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         string[] arguments = ["--endpoints", $"{unresponsive.LocalEndpoint}", "--web.config.file", Path, "--web.listen-address", address];
 
         var running = CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRunner.RunAsync, environment, stopping.Token);
-        await log.Listening.WaitAsync(TimeSpan.FromSeconds(30));
+        await log.Listening.WaitAsync(Condition.Deadline);
         using var handler = CreateHandler(_ => { });
         using var client = new HttpClient(handler);
         using var response = await client.GetAsync(new Uri($"https://{address}/metrics"));

@@ -5,9 +5,11 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
 
@@ -30,6 +32,21 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
     }
 
     public void Dispose() => _logger.Dispose();
+
+    [Fact]
+    public async Task Healthy_cluster_passes_with_no_problems()
+    {
+        await using var third = await FakeEtcdMember.StartAsync(3);
+        third.Leader = 1;
+        _first.MemberList = _second.MemberList = third.MemberList = [_first, _second, third];
+        using var monitor = CreateMonitor(discover: false, _first, _second, third);
+
+        var (state, _) = await CheckAsync(monitor);
+
+        var report = new ClusterReport(Diagnosis.Diagnose(state));
+        CheckRunner.GetExitCode([report], FailOn.Warning).Should().Be(0);
+        StatusTextFormatter.Format(report, useColor: false, int.MaxValue).Should().ContainAll("No problems found.", "tolerates 1 failure");
+    }
 
     [Fact]
     public async Task Listed_member_is_checked_when_discovery_is_enabled()
@@ -266,9 +283,9 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
         await Condition.EventuallyAsync(
             () =>
             {
-                // Freeze the clock while a probe is in flight. Otherwise, the check could stop waiting for the status and send different
+                // Freeze the clock while a request is in flight. Otherwise, the check could stop waiting for the status and send different
                 // requests.
-                if (CountEvents<ProbeEvent.Started>() == CountEvents<ProbeEvent.Finished>())
+                if (!_time.HasPendingTimeout && CountEvents<ProbeEvent.Started>() == CountEvents<ProbeEvent.Finished>())
                 {
                     _time.Advance(TimeSpan.FromMilliseconds(10));
                 }

@@ -5,8 +5,6 @@ namespace EtcdProbeExporter.Tests.Common.Scheduling;
 
 public sealed class LoopGroupTests : IDisposable
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
-
     private readonly CancellationTokenSource _stop = new();
     private readonly InternalErrorReporter _errors = TestDependencies.CreateErrorReporter();
     private readonly ManualTimeProvider _time = new();
@@ -39,7 +37,7 @@ public sealed class LoopGroupTests : IDisposable
         await Condition.EventuallyAsync(() => starts == 3, "the loop restarts");
         ended.Task.IsCompleted.Should().BeFalse();
         await _stop.CancelAsync();
-        var act = () => running.WaitAsync(Deadline);
+        var act = () => running.WaitAsync(Condition.Deadline);
         await act.Should().ThrowAsync<OperationCanceledException>();
         _errors.GetCount(ExporterComponent.Probe).Should().Be(2);
     }
@@ -83,7 +81,7 @@ public sealed class LoopGroupTests : IDisposable
 
         await _stop.CancelAsync();
 
-        var act = () => running.WaitAsync(Deadline);
+        var act = () => running.WaitAsync(Condition.Deadline);
         await act.Should().ThrowAsync<OperationCanceledException>();
         ended.Task.IsCompleted.Should().BeTrue();
     }
@@ -93,19 +91,19 @@ public sealed class LoopGroupTests : IDisposable
     {
         var running = _group.RunAsync(_stop.Token);
         var (started, ended) = (new TaskCompletionSource(), new TaskCompletionSource());
-        await _group.Add(Boundary, _ => Task.CompletedTask).StopAsync().WaitAsync(Deadline);
+        await _group.Add(Boundary, _ => Task.CompletedTask).StopAsync().WaitAsync(Condition.Deadline);
 
         var late = _group.Add(Boundary, token =>
         {
             started.SetResult();
             return RunUntilCanceledAsync(ended, token);
         });
-        await started.Task.WaitAsync(Deadline);
-        await late.StopAsync().WaitAsync(Deadline);
+        await started.Task.WaitAsync(Condition.Deadline);
+        await late.StopAsync().WaitAsync(Condition.Deadline);
 
         ended.Task.IsCompleted.Should().BeTrue();
         running.IsCompleted.Should().BeFalse("the group keeps running");
-        await late.StopAsync().WaitAsync(Deadline);
+        await late.StopAsync().WaitAsync(Condition.Deadline);
     }
 
     public void Dispose() => _stop.Dispose();

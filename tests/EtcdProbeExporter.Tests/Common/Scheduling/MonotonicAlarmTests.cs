@@ -19,7 +19,7 @@ public sealed class MonotonicAlarmTests
 
         var setAt = Stopwatch.GetTimestamp();
         alarm.Set(TimeProvider.System.Now() + TimeSpan.FromMilliseconds(delayMs));
-        await waiting.WaitAsync(TimeSpan.FromSeconds(30));
+        await waiting.WaitAsync(Condition.Deadline);
 
         Stopwatch.GetElapsedTime(setAt).TotalMilliseconds.Should().BeGreaterThanOrEqualTo(delayMs - 1, "the alarm must not be early");
     }

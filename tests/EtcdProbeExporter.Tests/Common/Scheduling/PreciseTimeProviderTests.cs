@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Common.Scheduling;
 public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(11.5);
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WaitTimeout = Condition.Deadline;
 
     [Fact]
     public async Task Periodic_timer_never_fires_early()
@@ -22,7 +22,7 @@ public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
     [Fact]
     public async Task Timers_fire_in_due_order_not_creation_order()
     {
-        using var late = new PeriodicTimer(TimeSpan.FromMinutes(1), PreciseTimeProvider.Instance);
+        using var late = new PeriodicTimer(TimeSpan.FromHours(1), PreciseTimeProvider.Instance);
         using var soon = new PeriodicTimer(TimeSpan.FromMilliseconds(20), PreciseTimeProvider.Instance);
         var waiting = late.WaitForNextTickAsync().AsTask();
 
@@ -33,13 +33,13 @@ public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
     [Fact]
     public async Task Changing_the_period_replaces_the_previous_schedule()
     {
-        using var timer = new PeriodicTimer(TimeSpan.FromMinutes(1), PreciseTimeProvider.Instance);
+        using var timer = new PeriodicTimer(TimeSpan.FromHours(1), PreciseTimeProvider.Instance);
         var waiting = timer.WaitForNextTickAsync().AsTask();
         timer.Period = TimeSpan.FromMilliseconds(5);
 
         (await waiting.WaitAsync(WaitTimeout)).Should().BeTrue();
         (await timer.WaitForNextTickAsync().AsTask().WaitAsync(WaitTimeout)).Should().BeTrue("the timer keeps firing");
-        timer.Period = TimeSpan.FromMinutes(1);
+        timer.Period = TimeSpan.FromHours(1);
         timer.Dispose();
         (await timer.WaitForNextTickAsync().AsTask().WaitAsync(WaitTimeout)).Should().BeFalse("the timer was disposed");
     }
@@ -48,7 +48,7 @@ public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
     public async Task One_shot_timer_fires_once_and_a_disposed_timer_does_not_fire()
     {
         var time = PreciseTimeProvider.Instance;
-        using var periodic = new PeriodicTimer(TimeSpan.FromMinutes(1), time); // Starts the timer thread.
+        using var periodic = new PeriodicTimer(TimeSpan.FromHours(1), time); // Starts the timer thread.
         var (fired, disposedFired) = (0, 0);
         await using var timer = time.CreateTimer(_ => Interlocked.Increment(ref fired), null, Period, Timeout.InfiniteTimeSpan);
         var disposed = time.CreateTimer(_ => Interlocked.Increment(ref disposedFired), null, WaitTimeout, Timeout.InfiniteTimeSpan);

@@ -80,7 +80,16 @@ public sealed class SrvResolverTests : IAsyncDisposable
     private static ResolverSettings CreateSettings(params FakeDnsServer[] servers) => new()
     {
         Servers = [.. servers.Select(server => server.Address)],
-        Timeout = TimeSpan.FromSeconds(servers.Any(server => server.IsUnresponsive) ? 0.3 : 20),
+        Timeout = GetTimeout(servers),
+    };
+
+    private static TimeSpan GetTimeout(FakeDnsServer[] servers) => servers switch
+    {
+        [{ IsUnresponsive: true }] => TimeSpan.FromMilliseconds(300),
+
+        // DnsClient has no fake clock. The test waits out this timeout, and the working server must respond within it.
+        [{ IsUnresponsive: true }, ..] => TimeSpan.FromSeconds(5),
+        _ => TimeSpan.FromSeconds(20),
     };
 }
 

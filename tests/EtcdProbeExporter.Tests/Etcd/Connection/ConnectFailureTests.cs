@@ -186,15 +186,21 @@ public sealed class ConnectFailureTests : IDisposable
     public async Task Port_that_accepts_but_never_responds_fails_with_reason_timeout(string scheme)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start(); // The kernel accepts connections, as it does for a stopped process.
+        listener.Start();
 
-        var reason = await GetFailureReasonAsync(
-            new Uri($"{scheme}://127.0.0.1:{((IPEndPoint)listener.LocalEndpoint).Port}"),
-            LoadCredentials(_authority.CaFile),
-            timeout: TimeSpan.FromMilliseconds(500),
-            connectTimeout: TimeSpan.FromMilliseconds(300));
+        var time = new ManualTimeProvider();
+        var address = new Uri($"{scheme}://{listener.LocalEndpoint}");
+        var callTimeout = LongTimeout * 2;
+        using var connection = new GrpcConnection(address, LoadCredentials(_authority.CaFile), LongTimeout, _attempts.Add, time);
 
-        reason.Should().Be("timeout");
+        var call = connection.StatusAsync(callTimeout);
+        using var accepted = await listener.AcceptSocketAsync().WaitAsync(Condition.Deadline);
+        await Condition.EventuallyAsync(() => accepted.Available > 0, "the client has connected and sent data");
+
+        // The connect timeout covers the TLS handshake.
+        await time.FireTimersUntilAsync(scheme == "https" ? LongTimeout : callTimeout, () => call.IsCompleted, "the call times out");
+
+        FailureReasons.Classify((await call).Failure!).Label().Should().Be("timeout");
     }
 
     [Fact]
@@ -218,11 +224,10 @@ public sealed class ConnectFailureTests : IDisposable
 
     private static Task RespondAsync(HttpContext context) => GrpcTestServer.RespondAsync(context, new StatusResponse());
 
-    private async Task<string?> GetFailureReasonAsync(
-        Uri address, TlsCredentials? tls, TimeSpan? timeout = null, TimeSpan? connectTimeout = null)
+    private async Task<string?> GetFailureReasonAsync(Uri address, TlsCredentials? tls)
     {
-        using var connection = new GrpcConnection(address, tls, connectTimeout ?? LongTimeout, _attempts.Add, TimeProvider.System);
-        var result = await connection.StatusAsync(timeout ?? LongTimeout);
+        using var connection = new GrpcConnection(address, tls, LongTimeout, _attempts.Add, TimeProvider.System);
+        var result = await connection.StatusAsync(LongTimeout);
         _detail = result.Failure?.Detail;
         return result.IsOk ? null : FailureReasons.Classify(result.Failure).Label();
     }

@@ -110,12 +110,14 @@ public sealed class GrpcStreamTests
     [Fact]
     public async Task Opening_a_stream_times_out_if_the_server_sends_no_headers()
     {
-        await using var server = await GrpcTestServer.StartAsync(context =>
-            Task.Delay(Timeout.Infinite, context.RequestAborted).ContinueWith(_ => { }, TaskScheduler.Default));
-        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
+        var time = new ManualTimeProvider();
+        await using var server = await RecordingServer.StartAsync(time);
+        server.Handlers["Watch"] = _ => null;
 
-        var opened = await connection.WatchAsync(TimeSpan.FromMilliseconds(300));
+        var opening = server.Connection.WatchAsync(LongTimeout);
+        await Condition.EventuallyAsync(() => server.Methods.Any(), "the server has received the request");
+        await time.FireTimersUntilAsync(LongTimeout, () => opening.IsCompleted, "the watch times out");
 
-        opened.Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        (await opening).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
     }
 }

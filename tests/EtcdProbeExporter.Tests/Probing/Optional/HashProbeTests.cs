@@ -39,12 +39,10 @@ public sealed class HashProbeTests : IAsyncLifetime, IDisposable
     public async Task Mismatch_is_confirmed_after_ten_seconds_at_the_current_revision()
     {
         _second.Hash = 0xdef;
-        var started = _time.GetTimestamp();
 
         var violation = await CompareAsync(betweenComparisons: () => _revision = 47);
 
         (GetRequestedRevisions(_first), GetRequestedRevisions(_second)).Should().Be(("40 47", "40 47"));
-        _time.GetElapsedTime(started).Should().BeGreaterThanOrEqualTo(HashProbe.ConfirmationDelay);
         violation.Should().Be(new ConsistencyViolation(
             ViolationKind.HashMismatch,
             $"data hashes differ at revision 47: {_first.Address.Label} 00000abc, {_second.Address.Label} 00000def"));
@@ -94,13 +92,11 @@ public sealed class HashProbeTests : IAsyncLifetime, IDisposable
     {
         var violations = new List<ConsistencyViolation>();
         var comparing = new HashProbe(_cluster, _prober, () => _revision, violations.Add).CompareAsync(CancellationToken.None);
-        await Condition.EventuallyAsync(() => comparing.IsCompleted || _second.CountRequests("HashKV") == 1, "a first comparison");
-        await Condition.EventuallyAsync(() => comparing.IsCompleted || _time.PendingTimerCount > 0, "the wait for the second");
-        betweenComparisons?.Invoke();
         await Condition.EventuallyAsync(
-            () => { _time.Advance(TimeSpan.FromSeconds(1)); return comparing.IsCompleted; },
-            "the second comparison");
-        await comparing;
+            () => comparing.IsCompleted || _time.HasTimer(HashProbe.ConfirmationDelay), "the first comparison has ended");
+        betweenComparisons?.Invoke();
+        _time.Advance(HashProbe.ConfirmationDelay);
+        await comparing.WaitAsync(Condition.Deadline);
         return violations.SingleOrDefault();
     }
 

@@ -21,22 +21,21 @@ public sealed class LargeValueProbeTests
         await endpoint.Connection.UseAsync(client => endpoint.Requests.SendReadsAsync(client, CancellationToken.None));
         var probe = new LargeValueProbe(endpoint);
         member.IsReadBlocked = static _ => true;
-        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-
         var readsBefore = member.CountRequests("Range");
-        while (member.CountRequests("Range") < readsBefore + 3)
-        {
-            var put = probe.TryReplacePutAsync(new Tick(0, time.Now()), deadline.Token).AsTask();
-            do
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(10), deadline.Token); // The requests use real sockets.
-                time.Advance(TimeSpan.FromMilliseconds(500));
-            }
-            while (!put.IsCompleted);
+        var pingsBefore = member.CountRequests("MemberList");
 
-            probe.AreDropped.Should().NotBe(true);
-        }
+        var attempt = probe.TryReplacePutAsync(new Tick(0, time.Now()), CancellationToken.None).AsTask();
+        await Condition.EventuallyAsync(() => member.CountRequests("Range") > readsBefore, "the member has received the large read");
+        await time.FireTimersUntilAsync(configuration.Probe.Timeout, () => attempt.IsCompleted, "the large read times out");
 
-        await deadline.CancelAsync();
+        (await attempt)!.Value.Succeeded.Should().BeTrue();
+        member.CountRequests("MemberList").Should().Be(pingsBefore + 2, "both connections are checked after the timeout");
+        probe.AreDropped.Should().BeNull("a timeout on a responsive connection is inconclusive");
+
+        member.IsReadBlocked = static _ => false;
+        time.Advance(TimeSpan.FromMinutes(1));
+        await probe.TryReplacePutAsync(new Tick(0, time.Now()), CancellationToken.None);
+
+        probe.AreDropped.Should().BeFalse();
     }
 }

@@ -13,8 +13,8 @@ public sealed class HealthyServerFixture : IAsyncLifetime
 {
     private static readonly TimeSpan RunDuration = TimeSpan.FromMilliseconds(TestEffort.IsFullRun ? 500 : 250);
 
-    /// <summary>The timeout for calls to the hostile server. It is long enough for a busy machine.</summary>
-    private static readonly TimeSpan HostileTimeout = TimeSpan.FromSeconds(1.2);
+    /// <summary>The timeout for calls to a server that may hang. Calls to other servers must end without a timeout.</summary>
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromSeconds(1.2);
 
     private GrpcTestServer? _server;
 
@@ -53,9 +53,10 @@ public sealed class HealthyServerFixture : IAsyncLifetime
     {
         using var server = new RawServer(hostile.Script, hostile.Scheme);
         var tls = TlsCredentials.Create(new TlsMaterial { InsecureSkipVerify = true }).Credentials;
+        var timeout = hostile.AllowedReasons.Contains("timeout") ? HangTimeout : Condition.Deadline;
         var hostileLoads = Enumerable.Range(0, 3)
-            .Select(_ => new ProbeTrafficGenerator(server.Address, tls, TimeSpan.FromMilliseconds(50), HostileTimeout)).ToList();
-        using var healthyLoad = new ProbeTrafficGenerator(_server!.Address, null, TimeSpan.FromMilliseconds(20), TimeSpan.FromSeconds(5));
+            .Select(_ => new ProbeTrafficGenerator(server.Address, tls, TimeSpan.FromMilliseconds(50), timeout)).ToList();
+        using var healthyLoad = new ProbeTrafficGenerator(_server!.Address, null, TimeSpan.FromMilliseconds(20), Condition.Deadline);
         using var stop = new CancellationTokenSource(RunDuration);
         await Task.WhenAll([healthyLoad.RunAsync(stop.Token), .. hostileLoads.Select(o => o.RunAsync(stop.Token))]);
         hostileLoads.ForEach(load => load.Dispose());

@@ -17,7 +17,7 @@ public sealed class RawServerTests
             var connecting = Task.Run(() => ConnectClients(server.Address.Port, clients));
             await Task.Yield();
 
-            await Task.Run(server.Dispose).WaitAsync(TimeSpan.FromSeconds(20));
+            await Task.Run(server.Dispose).WaitAsync(Condition.Deadline);
 
             await connecting;
             clients.ForEach(c => c.Dispose());

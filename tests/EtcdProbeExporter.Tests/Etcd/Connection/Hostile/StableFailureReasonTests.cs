@@ -101,10 +101,12 @@ public sealed class StableFailureReasonTests
             connection.Send(EmptySettings, GoAwayFrame(0, 0));
             connection.Hang();
         });
-        using var connection = Connect(server);
 
-        var failure = await CallAsync(connection, TimeSpan.FromSeconds(2));
-        var secondFailure = await CallAsync(connection, TimeSpan.FromSeconds(2));
+        // The clock does not advance, so the redial delay cannot elapse between the calls.
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, new ManualTimeProvider());
+
+        var failure = await CallAsync(connection).WaitAsync(Condition.Deadline);
+        var secondFailure = await CallAsync(connection).WaitAsync(Condition.Deadline);
 
         failure.Kind.Should().Be(GrpcFailureKind.ConnectionLost);
         secondFailure.Detail.Should().Be(failure.Detail, "the second call fails immediately with the known failure");
@@ -113,9 +115,8 @@ public sealed class StableFailureReasonTests
 
     private static GrpcConnection Connect(RawServer server) => new(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
 
-    private static async Task<GrpcFailure> CallAsync(GrpcConnection connection, TimeSpan? timeout = null) =>
-        (
-            await connection.StatusAsync(timeout ?? LongTimeout)).Failure!;
+    private static async Task<GrpcFailure> CallAsync(GrpcConnection connection) =>
+        (await connection.StatusAsync(LongTimeout)).Failure!;
 
     private static async Task<GrpcFailure> WatchAsync(GrpcConnection connection) =>
         (await connection.WatchAsync(LongTimeout)).Failure!;
