@@ -14,6 +14,9 @@ internal class EtcdCluster : IAsyncDisposable
     /// <summary>A busy machine can delay the leader for etcd's default of one second. A longer timeout delays the first election.</summary>
     private static readonly string[] LongElectionTimeout = ["--election-timeout=5000"];
 
+    /// <summary>A busy machine can exceed etcdctl's defaults of 2s and 5s. A command's own flags override these.</summary>
+    private static readonly string[] LongEtcdctlTimeouts = ["--dial-timeout=20s", "--command-timeout=20s"];
+
     private readonly ClusterOptions _options;
     private readonly List<EtcdMember> _members = [];
     private readonly Dictionary<EtcdMember, MemberNode> _nodes = []; // Includes former members.
@@ -39,6 +42,8 @@ internal class EtcdCluster : IAsyncDisposable
     /// <summary>The arguments with which etcdctl authenticates.</summary>
     protected virtual IReadOnlyList<string> EtcdctlCredentials => [];
 
+    private string[] EtcdctlTimeouts { get; init; } = [];
+
     /// <summary>Starts a cluster and waits until it serves clients. See <see cref="ClusterOptions"/> for the other parameters.</summary>
     /// <param name="release">The name of the release, or null for the release under test.</param>
     /// <param name="testsElections">Whether to keep etcd's election timeout. Otherwise, a busy machine causes no election.</param>
@@ -47,13 +52,14 @@ internal class EtcdCluster : IAsyncDisposable
         Func<string, string>? advertise = null, bool usesNamespaces = false, bool testsElections = false)
     {
         var releases = Enumerable.Repeat(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), members).ToList();
-        var cluster = new EtcdCluster(new(releases, [.. testsElections || members == 1 ? [] : LongElectionTimeout, .. arguments ?? []])
+        var options = new ClusterOptions(releases, [.. testsElections || members == 1 ? [] : LongElectionTimeout, .. arguments ?? []])
         {
             Scheme = scheme,
             UsesPeerTls = arguments?.Contains("--peer-cert-file") == true,
             UsesNamespaces = usesNamespaces,
             Advertise = advertise,
-        });
+        };
+        var cluster = new EtcdCluster(options) { EtcdctlTimeouts = LongEtcdctlTimeouts };
         await cluster.InitializeAsync();
         return cluster;
     }
@@ -282,7 +288,7 @@ internal class EtcdCluster : IAsyncDisposable
 
     private Task<string> RunEtcdctlAsync(EtcdMember member, string endpoints, IReadOnlyList<string> arguments, string? input = null)
     {
-        string[] command = [member.Release.Etcdctl, "--endpoints", endpoints, .. EtcdctlCredentials, .. arguments];
+        string[] command = [member.Release.Etcdctl, "--endpoints", endpoints, .. EtcdctlCredentials, .. EtcdctlTimeouts, .. arguments];
         command = input is null ? command : ["sh", "-c", "printf '%s\\n' \"$0\" | \"$@\"", input, .. command];
         return RunningProcess.RunAsync(command[0], command[1..], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
     }

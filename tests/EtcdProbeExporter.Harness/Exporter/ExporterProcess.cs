@@ -8,6 +8,9 @@ namespace EtcdProbeExporter.Harness.Exporter;
 /// <summary>Runs the exporter as a separate process and queries it over HTTP, as users do.</summary>
 internal sealed class ExporterProcess : IAsyncDisposable
 {
+    /// <summary>The probe timeout for tests in which no request should time out. It is the maximum for a 1s interval.</summary>
+    public const string LongTimeout = "10s";
+
     /// <summary>Makes the file in $0 the only source of host names, so that no result depends on the machine's DNS server.</summary>
     private const string UseHostsFile =
         """echo 'hosts: files' >"$0.nss" && mount --bind "$0.nss" /etc/nsswitch.conf && mount --bind "$0" /etc/hosts && exec "$@" """;
@@ -129,6 +132,10 @@ internal sealed class ExporterProcess : IAsyncDisposable
     /// <summary>Scrapes until the predicate is true. The deadline only ends a failed test, and does not measure the exporter.</summary>
     public Task<Scrape> EventuallyAsync(Func<Scrape, bool> predicate, string description, int seconds = 60) =>
         Condition.EventuallyAsync(ScrapeAsync, predicate, TimeSpan.FromSeconds(seconds), description);
+
+    /// <summary>Waits for text in the log output, which is written and read asynchronously and can lag behind the metrics.</summary>
+    public Task WaitForLogAsync(string text) => Condition.EventuallyAsync(
+        () => Task.FromResult(Log), log => log.Contains(text, StringComparison.Ordinal), Condition.Deadline, $"the log contains: {text}");
 
     public async ValueTask DisposeAsync()
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -27,10 +28,16 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
         await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdWalFsyncSlow", "EtcdBackendCommitSlow");
         await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdProbeSlowWrites");
 
-        stack.Receiver.GetFiring("pager").Select(d => (d.Name, d.Labels.GetValueOrDefault("etcd_member"))).Should()
-            .Contain([("EtcdWalFsyncSlow", slow.Name), ("EtcdBackendCommitSlow", slow.Name)]);
+        await Condition.EventuallyAsync(
+            GetDiskPagesAsync, pages => pages.Count == 2, Condition.Deadline, "both pages name the slow member");
         await delay.DisposeAsync();
-        await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
+        await Condition.EventuallyAsync(GetDiskPagesAsync, pages => pages.Count == 0, Condition.Deadline * 2, "both pages are resolved");
+
+        // A busy machine can keep other alerts firing.
+        Task<HashSet<string>> GetDiskPagesAsync() => Task.FromResult(stack.Receiver.GetFiring("pager")
+            .Where(d => d.Name is "EtcdWalFsyncSlow" or "EtcdBackendCommitSlow")
+            .Where(d => d.Labels.GetValueOrDefault("etcd_member") == slow.Name)
+            .Select(d => d.Name).ToHashSet());
     }
 
     /// <summary>All cluster-level signals are healthy, but writes through one endpoint fail.</summary>

@@ -8,15 +8,33 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 /// <summary>Tests the output and side effects of the check subcommand on real clusters.</summary>
 public sealed class CheckTests
 {
+    /// <summary>A busy machine can cause warnings. <see cref="HealthyCheckTests"/> runs alone and allows none.</summary>
+    [EtcdFact]
+    [Trait("Run", "quick")]
+    [Trait("EachRelease", "yes")]
+    public async Task Cluster_without_faults_has_matching_hashes_and_no_critical_finding()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+
+        var (code, output, errors) = await ExporterProcess.RunAsync(
+            ["check", "--hash", "--endpoints", etcd.Endpoints, "--probe.timeout", ExporterProcess.LongTimeout, "--fail-on", "critical"]);
+
+        (code, errors).Should().Be((0, ""), output);
+        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint)).And.NotContain("\e");
+        output.Split('\n').Count(line => line.StartsWith("ENDPOINT", StringComparison.Ordinal)).Should().Be(
+            2, "neither table is split when the output is piped");
+    }
+
     [EtcdFact]
     [Trait("Run", "quick")]
     public async Task Write_mode_none_leaves_the_revision_unchanged()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var file = new ConfigurationFile($"clusters: [{{name: a, endpoints: [{etcd.Endpoints}], probe: {{write: none}}}}]");
+        await using var file = new ConfigurationFile(
+            $"clusters: [{{name: a, endpoints: [{etcd.Endpoints}], probe: {{write: none, timeout: {ExporterProcess.LongTimeout}}}}}]");
         var before = await etcd.GetRevisionAsync();
 
-        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path]);
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path, "--fail-on", "critical"]);
 
         code.Should().Be(0, output);
         output.Should().Contain("writes not probed");
@@ -76,7 +94,7 @@ public sealed class CheckTests
             await member.KillAsync();
         }
 
-        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "3s"]);
+        var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "10s"]);
 
         code.Should().Be(1);
         output.Should()

@@ -10,7 +10,6 @@ namespace EtcdProbeExporter.IntegrationTests.Cli;
 public sealed class HealthyCheckTests
 {
     [EtcdFact]
-    [Trait("Run", "quick")]
     [Trait("EachRelease", "yes")]
     public async Task Healthy_cluster_exits_with_0_and_reports_no_problems()
     {
@@ -20,9 +19,6 @@ public sealed class HealthyCheckTests
 
         (code, errors).Should().Be((0, ""));
         output.Should().Contain("No problems found.").And.Contain("tolerates 1 failure").And.NotContain("\e");
-        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint));
-        output.Split('\n').Count(line => line.StartsWith("ENDPOINT", StringComparison.Ordinal)).Should().Be(
-            2, "neither table is split when the output is piped");
         (code, _, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
         (code, errors).Should().Be((0, ""), "all members have the same data");
         (await etcd.EtcdctlAsync(["get", "/etcd-probe/", "--prefix", "--keys-only"])).Split('\n', StringSplitOptions.RemoveEmptyEntries)

@@ -58,7 +58,8 @@ public sealed class UpgradeCheckTests
 
         foreach (var release in new[] { "3.4", "3.5", "3.9" })
         {
-            var (code, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--upgrade-to", release]);
+            var (code, output, errors) = await ExporterProcess.RunAsync(
+                ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", ExporterProcess.LongTimeout, "--upgrade-to", release]);
 
             (code, output).Should().Be((2, ""));
             errors.Should().Contain("--upgrade-to").And.Contain(release).And.Contain("3.6").And.Contain("3.7");

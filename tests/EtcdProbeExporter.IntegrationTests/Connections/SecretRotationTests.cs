@@ -50,7 +50,7 @@ public sealed class SecretRotationTests
               - endpoints: [{{etcd.Members[0].Endpoint}}]
                 discover: true
                 tls: { ca_file: {{caFile}}, cert_file: {{first.CertFile}}, key_file: {{first.KeyFile}} }
-                probe: { interval: 1s, timeout: 3s }
+                probe: { interval: 1s, timeout: {{ExporterProcess.LongTimeout}} }
             """);
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
         await WaitUntilHealthyAsync(exporter, etcd);
@@ -78,10 +78,7 @@ public sealed class SecretRotationTests
 
         // This CA parses but did not sign the server certificates. New connections fail, so the working ones stay in use.
         File.Copy(otherAuthority.CaFile, caFile, overwrite: true);
-        await Condition.EventuallyAsync(
-            () => Task.FromResult(exporter.Log.Contains("new connection failed validation", StringComparison.Ordinal)),
-            TimeSpan.FromSeconds(60),
-            "a new connection fails validation");
+        await exporter.WaitForLogAsync("new connection failed validation");
         File.WriteAllText(caFile, ca);
 
         var after = await WaitUntilHealthyAsync(exporter, etcd);

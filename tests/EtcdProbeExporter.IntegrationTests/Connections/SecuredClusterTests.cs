@@ -19,7 +19,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(
             [
                 "--endpoints", etcd.Endpoints, "--cacert", authority.CaFile, "--cert", client.CertFile, "--key", client.KeyFile,
-                "--probe.interval", "1s", "--probe.timeout", "3s",
+                "--probe.interval", "1s", "--probe.timeout", ExporterProcess.LongTimeout,
             ]);
         var scrape = await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "healthy", "the member is healthy");
 
@@ -85,11 +85,13 @@ public sealed class SecuredClusterTests
         var ca = fault == "untrusted server" ? other.CaFile : authority.CaFile;
 
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", etcd.Endpoints, "--cacert", ca, .. pair, "--probe.interval", "1s", "--probe.timeout", "3s"]);
+            [
+                "--endpoints", etcd.Endpoints, "--cacert", ca, .. pair,
+                "--probe.interval", "1s", "--probe.timeout", ExporterProcess.LongTimeout,
+            ]);
         var member = etcd.Members[0];
-        var scrape = await exporter.EventuallyAsync(s => s.Failures(member, "put", "tls") >= 3, "puts fail with reason tls");
-
-        scrape.State(member).Should().Be("tls_error");
+        var scrape = await exporter.EventuallyAsync(
+            s => s.Failures(member, "put", "tls") >= 3 && s.State(member) == "tls_error", "puts fail with reason tls");
         scrape.TotalFailures(member).Should().Be(
             scrape.Text.Samples("etcd_probe_failures_total").Where(s => s.Has(("reason", "tls")))
                 .Sum(s => s.Value), "nothing fails for another reason: {0}", exporter.Log);
@@ -120,9 +122,9 @@ public sealed class SecuredClusterTests
         var restarted = await etcd.GetFollowerAsync(); // Some releases require a token for the status request once auth is enabled.
         await EnableAuthAsync(etcd);
 
-        await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
-        before.ClusterMetric("has_leader").Should().Be(1);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout, "--user", "prober:secret");
+        var before = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("has_leader") == 1, "all members are healthy");
 
         // Simple tokens are kept in the member's memory, so the exporter needs a new one after a restart.
         await restarted.StopAsync();

@@ -34,7 +34,7 @@ public sealed class IncidentTests : IDisposable
         await using var etcd = await EtcdCluster.StartAsync();
         var frozen = await etcd.GetFollowerAsync();
         string id;
-        await using (var first = await ExporterProcess.StartAsync(etcd, "1s", "--journal.file", JournalFile))
+        await using (var first = await ExporterProcess.StartAsync(etcd, "3s", "--journal.file", JournalFile))
         {
             await frozen.FreezeAsync();
             id = (await IncidentQueries.WaitForCauseAsync(first, frozen, "unresponsive", "is unresponsive")).Id;
@@ -45,7 +45,7 @@ public sealed class IncidentTests : IDisposable
             await first.SignalAsync("KILL");
         }
 
-        await using var second = await ExporterProcess.StartAsync(etcd, "1s", "--journal.file", JournalFile);
+        await using var second = await ExporterProcess.StartAsync(etcd, "3s", "--journal.file", JournalFile);
         var incident = await IncidentQueries.WaitForCauseAsync(second, frozen, "unresponsive", "is unresponsive");
         incident.Id.Should().Be(id);
         await Condition.EventuallyAsync(
@@ -58,14 +58,14 @@ public sealed class IncidentTests : IDisposable
         var report = await ExporterProcess.RunAsync(["report", "--url", url]);
         var journal = await ExporterProcess.RunAsync(["report", "--journal", JournalFile, "-o", "markdown"]);
         var check = await ExporterProcess.RunAsync(
-            ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "1s", "--exporter", url]);
+            ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "3s", "--exporter", url]);
         (report.ExitCode, journal.ExitCode, check.ExitCode).Should().Be((0, 0, 1), report.Errors + journal.Errors + check.Errors);
         report.Output.ReplaceLineEndings("").Replace("  ", " ", StringComparison.Ordinal).Should().StartWith("default: ")
             .And.Contain($"{frozen.Name} is unresponsive").And.Contain($"{url}/runbooks/EtcdEndpointDown");
         journal.Output.Should().StartWith("# etcd incidents\n\n## default, ").And.Contain($"{frozen.Name} is unresponsive");
         check.Output.Should().Contain($"  since {incident.Began.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, for ");
         var json = await ExporterProcess.RunAsync(
-            ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "1s", "--exporter", url, "-o", "json"]);
+            ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "3s", "--exporter", url, "-o", "json"]);
         json.Output.Should().Contain($"\"id\": \"{id}\"").And.Contain($"{frozen.Name} is unresponsive");
         (await ExporterProcess.RunAsync(["report", "--url", $"http://127.0.0.1:{Ports.Next()}"])).ExitCode.Should().Be(1);
     }

@@ -18,13 +18,14 @@ public sealed class DiscoveryTests
         await using var etcd = await EtcdCluster.StartAsync();
         var configured = await etcd.WaitForLeaderAsync();
         await using var file = new ConfigurationFile(
-            $"clusters: [{{ endpoints: [{configured.Endpoint}], discover: true, probe: {{ interval: 1s, timeout: 3s }} }}]");
+            $"clusters: [{{ endpoints: [{configured.Endpoint}], discover: true, "
+            + $"probe: {{ interval: 1s, timeout: {ExporterProcess.LongTimeout} }} }}]");
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
 
         var found = await exporter.EventuallyAsync(s =>
-                s.Text.Samples("etcd_probe_endpoint_configured").Count() == 3
+                s.Text.Samples("etcd_probe_endpoint_configured").Count() == 3 && s.ClusterMetric("failure_tolerance") == 1
+                && s.Text.Samples("etcd_probe_member_info").Count() == 3
                 && etcd.Members.All(m => s.State(m) == "healthy"), "all three members are probed");
-        found.ClusterMetric("failure_tolerance").Should().Be(1);
         found.ClusterMetric("member_mismatch", ("kind", "not_probed")).Should().Be(0);
         found.Text.Value("etcd_probe_endpoint_configured", ("etcd_endpoint", configured.Endpoint), ("source", "configured")).Should().Be(1);
 
@@ -34,11 +35,10 @@ public sealed class DiscoveryTests
 
         var after = await exporter.EventuallyAsync(
             s => !s.Series.Any(x => x.Contains(leaving.Endpoint, StringComparison.Ordinal))
-                && s.ClusterMetric("members", ("role", "voter")) == 2,
+                && s.ClusterMetric("members", ("role", "voter")) == 2 && s.ClusterMetric("failure_tolerance") == 0,
             "the series of the removed member are gone");
-        after.ClusterMetric("failure_tolerance").Should().Be(0);
         after.ClusterFailures("put").Should().Be(0);
-        exporter.Log.Should().Contain($"no longer in the member list\" logger=Discovery endpoint={leaving.Endpoint} ");
+        await exporter.WaitForLogAsync($"no longer in the member list\" logger=Discovery endpoint={leaving.Endpoint} ");
     }
 
     [EtcdFact]

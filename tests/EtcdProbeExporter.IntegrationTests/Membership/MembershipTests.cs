@@ -102,17 +102,19 @@ public sealed class MembershipTests
         await using var other = await EtcdCluster.StartAsync(members: 1);
         var foreign = other.Members[0];
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+            [
+                "--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}",
+                "--probe.interval", "1s", "--probe.timeout", ExporterProcess.LongTimeout,
+            ]);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.SplitBrain == "confirmed" && s.State(foreign) == "foreign", "two cluster IDs are reported as split brain");
+            s => s.SplitBrain == "confirmed" && s.State(foreign) == "foreign" && etcd.Members.All(m => s.State(m) == "healthy")
+                && s.ClusterMetric("failure_tolerance") == 1 && s.ClusterMetric("leaders_claimed") == 1,
+            "two cluster IDs are reported as split brain, and the foreign member counts neither as a voter nor as a leader");
 
         scrape.ClusterMetric("cluster_ids").Should().Be(2);
         scrape.ClusterMetric("member_mismatch", ("kind", "foreign_cluster")).Should().Be(1);
-        (scrape.ClusterMetric("failure_tolerance"), scrape.ClusterMetric("leaders_claimed")).Should()
-            .Be((1, 1), "the foreign member is ignored");
         scrape.Violations.Should().Be(0, "revisions of different clusters are not compared");
-        etcd.Members.Should().OnlyContain(m => scrape.State(m) == "healthy");
     }
 
     [EtcdFact]

@@ -24,13 +24,13 @@ public sealed class AlarmTests
         await BulkKeys.FillQuotaAsync(etcd.Members[0]);
         var during = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m => s.State(m) == "no_space" && s.Failures(m, "put", "no_space") >= 1)
-                && s.ClusterMetric("writable") == 0, "all members reject writes");
+                && etcd.Members.All(m => s.Success(m, "get") == 1 && s.Success(m, "get_local") == 1 && s.Success(m, "status") == 1)
+                && s.ClusterMetric("success", ("operation", "get")) == 1 && s.Text.Samples("etcd_probe_member_alarm").Any()
+                && s.ClusterMetric("writable") == 0, "all members reject writes and serve reads");
 
         during.Text.Samples("etcd_probe_member_alarm").Should().NotBeEmpty().And.OnlyContain(s => s.Labels["alarm"] == "NOSPACE");
         during.Text.Samples("etcd_probe_member_alarm").Select(s => s.Labels["alarm_member_id"]).Should()
             .BeSubsetOf(during.Text.Samples("etcd_probe_member_info").Select(s => s.Labels["member_id"]));
-        etcd.Members.Should().OnlyContain(m => during.Success(m, "get") == 1 && during.Success(m, "get_local") == 1, "reads still succeed");
-        during.ClusterMetric("success", ("operation", "get")).Should().Be(1);
 
         var withSkippedPuts = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m =>
@@ -39,7 +39,9 @@ public sealed class AlarmTests
                     ("etcd_endpoint", m.Endpoint),
                     ("operation", "put"),
                     ("reason", "alarm")) >= 2), "puts are skipped during the alarm");
-        withSkippedPuts.ClusterFailures("get").Should().Be(0);
+        withSkippedPuts.ClusterFailures("get").Should().Be(
+            withSkippedPuts.ClusterMetric("failures_total", ("operation", "get"), ("reason", "timeout")),
+            "no read is rejected, although one can time out while the database is filled");
 
         await etcd.EtcdctlAsync(["compact", (await etcd.GetRevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
         foreach (var member in etcd.Members)
@@ -49,8 +51,9 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again");
-        after.Text.Samples("etcd_probe_member_alarm").Should().BeEmpty();
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1
+                && !s.Text.Samples("etcd_probe_member_alarm").Any(),
+            "all members are healthy again, and the alarm is gone");
         after.Violations.Should().Be(0);
         recorder.SplitBrainStates.Should().Equal("none");
     }

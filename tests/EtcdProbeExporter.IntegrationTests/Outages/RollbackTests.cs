@@ -43,14 +43,20 @@ public sealed class RollbackTests(ITestOutputHelper output)
         await ClusterRestore.RestartEmptyAsync(etcd);
 
         await exporter.EventuallyAsync(s => s.ClusterMetric("rollbacks_total") == 1, "the rollback is counted");
-        var incident = await IncidentQueries.WaitUntilEndedAsync(exporter);
+        var incident = await IncidentQueries.WaitUntilEndedAsync(exporter, i => i.Sentence.Contains("lost data", StringComparison.Ordinal));
         incident.Sentence.Should().MatchRegex(@"^The cluster lost data: its revision went back from \d{3} to \d+\.");
         incident.Timeline.Select(entry => entry.Text).Should().ContainMatch("*revision went back*").And.NotContainMatch("*snapshot*");
         (await exporter.GetFindingsAsync()).Should().ContainMatch("critical EtcdDataRolledBack: *").And.NotContainMatch("*EtcdLease*");
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
         (await exporter.ScrapeAsync()).Violations.Should().Be(0);
-        using var health = await exporter.GetAsync("/api/v1/health");
-        health.StatusCode.Should().Be(HttpStatusCode.OK);
+        await Condition.EventuallyAsync(
+            async () =>
+            {
+                using var health = await exporter.GetAsync("/api/v1/health");
+                return health.StatusCode == HttpStatusCode.OK;
+            },
+            Condition.Deadline,
+            "the health check passes");
     }
 
     [EtcdFact]

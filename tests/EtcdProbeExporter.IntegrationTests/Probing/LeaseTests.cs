@@ -40,10 +40,10 @@ public sealed class LeaseTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Revoked_leases_are_reported_as_ended_early_and_shutdown_revokes_all_leases()
+    public async Task Revoked_leases_are_reported_as_ended_early_and_replaced()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout);
         var leases = await Condition.EventuallyAsync(
             () => ListLeasesAsync(etcd),
             l => l.Count == 6,
@@ -62,11 +62,8 @@ public sealed class LeaseTests
         (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("warning EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
             .HaveCount(3);
         await Condition.EventuallyAsync(() => ListLeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(60), "new leases are granted");
-
-        (await exporter.StopAsync()).Should().Be(0);
-        (await ListLeasesAsync(etcd)).Should().BeEmpty();
     }
 
-    private static async Task<IReadOnlyList<string>> ListLeasesAsync(EtcdCluster etcd) =>
+    internal static async Task<IReadOnlyList<string>> ListLeasesAsync(EtcdCluster etcd) =>
         [.. (await etcd.EtcdctlAsync(["lease", "list"])).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
 }

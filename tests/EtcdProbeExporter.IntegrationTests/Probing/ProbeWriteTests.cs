@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -28,15 +29,20 @@ public sealed class ProbeWriteTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Put_mode_writes_one_key_per_endpoint_and_one_for_the_cluster()
+    public async Task Put_mode_writes_only_the_endpoint_cluster_and_large_value_keys()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 5), "several probes have run");
+        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout);
 
-        var keys = (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""])).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        string[] expected = [.. etcd.Members.Select(m => $"/etcd-probe/endpoint/{m.Endpoint}"), "/etcd-probe/cluster", "/etcd-probe/large"];
+        var keys = await Condition.EventuallyAsync(
+            async () => (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""]))
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries),
+            found => !expected.Except(found).Any(),
+            Condition.Deadline,
+            "every probe has written its key");
 
-        keys.Should().BeEquivalentTo(etcd.Members.Select(m => $"/etcd-probe/endpoint/{m.Endpoint}").Append("/etcd-probe/cluster"));
+        keys.Should().BeEquivalentTo(expected);
     }
 
     [EtcdFact]

@@ -14,18 +14,14 @@ public sealed class WatchTests
     public async Task Every_acknowledged_cluster_put_is_delivered_through_every_endpoint()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout);
 
-        var scrape =
-            await exporter.EventuallyAsync(s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 5), "five events per endpoint");
+        var scrape = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => CountDeliveredEvents(s, m) >= 5 && s.Attempts(m, "watch") - CountDeliveredEvents(s, m) is 0 or 1
+                && s.Success(m, "watch") == 1),
+            "five events per endpoint have arrived, and at most one is in flight");
 
-        foreach (var member in etcd.Members)
-        {
-            scrape.Success(member, "watch").Should().Be(1);
-            CountWatchFailures(scrape, member).Should().Be(0);
-            scrape.Attempts(member, "watch").Should()
-                .BeInRange(CountDeliveredEvents(scrape, member), CountDeliveredEvents(scrape, member) + 1);
-        }
+        etcd.Members.Should().OnlyContain(m => CountWatchFailures(scrape, m) == 0);
     }
 
     [EtcdFact]

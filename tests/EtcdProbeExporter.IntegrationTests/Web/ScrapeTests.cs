@@ -38,7 +38,7 @@ public sealed class ScrapeTests(SharedCluster shared) : IClassFixture<SharedClus
             "a p99 for each endpoint");
 
         p99.Should().HaveCount(3);
-        (await prometheus.QueryAsync("up")).Should().Equal(1);
+        await Condition.EventuallyAsync(() => prometheus.QueryAsync("up"), up => up is [1], Condition.Deadline, "the target is up");
     }
 
     [EtcdFact("promtool")]
