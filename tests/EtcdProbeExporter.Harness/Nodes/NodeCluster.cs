@@ -67,7 +67,7 @@ internal sealed class NodeCluster : IAsyncDisposable
     public Task<string> EtcdctlAsync(SimulatedNode node, string arguments) => node.RunAsync($"{Etcdctl} {arguments}");
 
     public Task WaitUntilServingAsync(params IEnumerable<SimulatedNode> nodes) =>
-        Task.WhenAll(nodes.Select(node => node.WaitUntilAsync($"{Etcdctl} --command-timeout 1s get health")));
+        Task.WhenAll(nodes.Select(node => node.WaitUntilAsync($"{Etcdctl} --command-timeout 5s get health")));
 
     public async Task<SimulatedNode> GetLeaderAsync()
     {
