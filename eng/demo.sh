@@ -56,9 +56,10 @@ watch_for() {
 
 print_report() {
   log_step "output of 'etcd-probe-exporter report':"
-  "${exporter[@]}" report --url "$exporter_url" | indent
+  "${exporter[@]}" report --url "$exporter_url" | sed 's/^/  /'
 }
 
+trap 'exit 130' INT TERM HUP
 require_dotnet
 obtain_tools
 

@@ -19,18 +19,15 @@ fetch() {
 
 can_mount() { unshare --map-root-user --mount mount --bind "$bin" /usr/share 2>/dev/null; }
 
+# link NAME TARGET: leaves a current link alone, because it may belong to root.
+link() { [ "$(readlink "$bin/$1")" = "$2" ] || ln -sf "$2" "$bin/$1"; }
+
 if can_mount && fetch alertmanager-debian; then
-  # The launcher is replaced in one step, because tests may be starting it.
-  install /dev/stdin "$bin/launcher.$$" <<'LAUNCHER'
-#!/bin/sh
-exec unshare --map-root-user --mount \
-  sh -c 'mount --bind "$0/share" /usr/share && exec "$0/bin/prometheus-alertmanager" "$@"' "${0%/*}/../debian" "$@"
-LAUNCHER
-  mv "$bin/launcher.$$" "$bin/prometheus-alertmanager"
-  ln -sf ../debian/bin/amtool "$bin/amtool"
+  link prometheus-alertmanager "$root/eng/run-debian-alertmanager.sh"
+  link amtool ../debian/bin/amtool
 elif fetch alertmanager-upstream; then
-  ln -sf ../upstream/alertmanager "$bin/prometheus-alertmanager"
-  ln -sf ../upstream/amtool "$bin/amtool"
+  link prometheus-alertmanager ../upstream/alertmanager
+  link amtool ../upstream/amtool
 else
   rm -f "$bin/prometheus-alertmanager" # An earlier run may have had the permission to mount.
   exit 2

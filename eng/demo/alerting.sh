@@ -45,6 +45,9 @@ start_alerting() {
   start_prometheus
 }
 
+# Indents the input, and wraps it at 100 columns.
+indent() { fold --spaces --width 96 | sed 's/^/    /; s/ *$//'; }
+
 # The last printed state of each alert, by its name, severity and member.
 declare -A alert_states=()
 

@@ -5,7 +5,8 @@
 remove_all() {
   local pids pid
   mapfile -t pids < <(cat "$1"/*.pid 2>/dev/null)
-  kill -KILL "${pids[@]}" 2>/dev/null || true
+  # The process groups include a member whose tracer has not written its PID file yet.
+  kill -KILL -- "${pids[@]}" "${pids[@]/#/-}" 2>/dev/null || true
   # A process that is still exiting can create a file.
   for pid in "${pids[@]}"; do
     while is_alive "$pid"; do sleep 0.1; done
@@ -26,7 +27,6 @@ clean_up() {
 create_data_directory() {
   data=$(mktemp -d "${TMPDIR:-/tmp}/etcd-probe-demo.XXXXXX")
   trap clean_up EXIT
-  trap 'exit 130' INT TERM HUP
   # No trap runs after SIGKILL, so another process cleans up in that case.
   export -f remove_all is_alive
   start guard bash -c 'while is_alive "$1"; do sleep 1; done; rm "$2/guard.pid"; remove_all "$2"' guard $$ "$data"
@@ -34,7 +34,7 @@ create_data_directory() {
 
 # start NAME COMMAND...: runs COMMAND in its own session, so that Ctrl-C reaches only this script.
 start() {
-  setsid "${@:2}" >>"$data/$1.log" 2>&1 &
+  TMPDIR=$data setsid "${@:2}" >>"$data/$1.log" 2>&1 &
   echo $! >"$data/$1.pid"
   disown # Keeps bash from reporting a killed job between the status lines.
 }
@@ -67,6 +67,3 @@ await() {
 
 # http_get URL [ARG...]: bypasses the user's proxy, which cannot reach this machine's loopback interface.
 http_get() { curl --silent --fail --noproxy '*' --max-time 10 "$@"; }
-
-# Indents the input, and wraps it at 100 columns.
-indent() { fold --spaces --width 96 | sed 's/^/    /; s/ *$//'; }

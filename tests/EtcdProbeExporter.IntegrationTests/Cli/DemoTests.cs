@@ -28,7 +28,7 @@ public sealed class DemoTests : IDisposable
         await demo.SignalAsync(signal);
 
         await Condition.EventuallyAsync(
-            () => Task.FromResult(_directory.GetDirectories().Length == 0), Condition.Deadline, "the demo's data is deleted");
+            () => Task.FromResult(_directory.GetFileSystemInfos().Length == 0), Condition.Deadline, "the demo's data is deleted");
         (await PlainHttp.TryGetAsync(page)).Should().BeNull();
         Requirements.Succeeds(Tools.Find("pgrep")!, "-f", $"data-dir {_directory.FullName}").Should().BeFalse();
     }
