@@ -37,7 +37,7 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
             return 1;
         }
 
-        var isCritical = diagnosis.Findings.Any(finding => finding is { Level: Severity.Critical, IsFault: true });
+        var isCritical = diagnosis.Findings.Any(finding => finding.IsCriticalFault);
         var hasEvidence = cause.RequiredEvidence.Length > 0;
         return (isCritical, hasEvidence) switch
         {

@@ -98,6 +98,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
 
     public bool IsAboutData => Cause?.IsAboutData == true && !IsFromUnrelatedCluster;
 
+    /// <summary>Whether the finding is severe enough to page, and affects clients now.</summary>
+    public bool IsCriticalFault => IsFault && Level == Severity.Critical;
+
     public bool IsRollback => Cause == ClusterCauses.RolledBack;
 
     public bool IsDegradation => Cause?.IsDegradation == true;

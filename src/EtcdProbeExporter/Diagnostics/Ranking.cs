@@ -13,14 +13,24 @@ internal static class Ranking
     /// <summary>Returns the findings that require action and that no other finding explains, most urgent first.</summary>
     public static List<Finding> Rank(IReadOnlyList<Finding> findings, ClusterState state)
     {
-        var hasOutage = state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
-        return findings
-            .Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info })
+        var hasOutage = HasOutage(state);
+        var problems = findings.Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info }).ToList();
+
+        // A consequence is fixed at its cause, and a fault that resolves itself must not hold up another step.
+        var critical = problems.FindAll(finding =>
+            finding is { IsCriticalFault: true, IsAlwaysConsequence: false, Step.Action: not RemediationAction.Wait });
+        return problems
 
             // Rule 1: evidence that the members' data differs.
             .OrderByDescending(finding => finding.IsAboutData)
 
-            // Rules 2 to 6.
+            // Rule 2: a problem that keeps failed members from coming back.
+            .ThenByDescending(finding => GetUrgency(finding, findings, state) <= Urgency.BlocksRecovery)
+
+            // Rule 3: critical faults, and the faults that may explain them.
+            .ThenByDescending(finding => critical.Exists(fault => fault == finding || MayExplain(finding, fault, state)))
+
+            // Rules 4 to 7, which also order the findings of rule 3.
             .ThenBy(finding => GetUrgency(finding, findings, state))
 
             // The other keys break ties. Slowness that delays every write precedes slowness on one member.
@@ -46,6 +56,42 @@ internal static class Ranking
             .ToList();
     }
 
+    private static bool HasOutage(ClusterState state) => state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
+
+    /// <summary>Returns whether the finding is a fault on the path of the requests that the critical fault affects.</summary>
+    private static bool MayExplain(Finding finding, Finding critical, ClusterState state)
+    {
+        // Attribution has already marked everything that slowness explains.
+        if (!finding.IsFault || finding.IsSlowness)
+        {
+            return false;
+        }
+
+        // Any member can be the reason for a fault of the whole cluster, or of a proxy.
+        if (HasOutage(state) || state.View.HasLeader == false || !state.Members.Any(member => member.Label == critical.Endpoint))
+        {
+            return true;
+        }
+
+        if (finding.Endpoint is null || finding.Cause!.IsExporterSide)
+        {
+            return false;
+        }
+
+        // A slow follower delays every write only while the quorum lacks another member.
+        var leader = state.View.Leader?.Endpoint;
+        if (critical.IsDegradation)
+        {
+            return critical.Endpoint != leader
+                && state.View.FailureTolerance == 0
+                && state.FindEndpoint(finding.Endpoint) is { IsResponding: false } or { State: EndpointState.NoLeader };
+        }
+
+        // Requests that were sent before an election still wait for the previous leader.
+        var isOnLeader = finding.Endpoint == leader || finding.Endpoint == state.PreviousLeader?.Endpoint;
+        return finding.Endpoint == critical.Endpoint || (isOnLeader && critical.Cause!.Symptom == SymptomKind.Failure);
+    }
+
     private static Urgency GetUrgency(Finding finding, IReadOnlyList<Finding> findings, ClusterState state)
     {
         // Rule 1: of all the evidence about data, the members that still hold the original data come first.
@@ -60,7 +106,7 @@ internal static class Ranking
             return Urgency.BlocksRecovery;
         }
 
-        // Rules 3 to 5: other faults, then a rollback, and then slowness that affects clients.
+        // Rules 4 to 6: other faults, then a rollback, and then slowness that affects clients.
         if (finding.IsRollback)
         {
             return Urgency.Rollback;
@@ -71,7 +117,7 @@ internal static class Ranking
             return GetFaultUrgency(finding, state);
         }
 
-        // Rule 6: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
+        // Rule 7: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
         // first, because all of its clients depend on them.
         return finding.Cause!.Name == LatentCauses.ClientCertificateExpiring.Name && findings.Any(other => ExpiresWith(finding, other))
             ? Urgency.ExporterCertificateAfterEtcd

@@ -106,7 +106,7 @@ internal static class StatusTextFormatter
         var diagnosis = report.Diagnosis;
         if ((incident?.Sentence ?? report.Headline) is { } sentence)
         {
-            return StatusWording.LeadWithDataEvidence(sentence, diagnosis);
+            return StatusWording.AddDataEvidence(sentence, diagnosis);
         }
 
         if (diagnosis.MostUrgent is { } urgent)

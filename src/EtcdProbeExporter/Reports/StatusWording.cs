@@ -32,15 +32,15 @@ internal static class StatusWording
         if (report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident))
         {
             var namesRollback = incident.Cause.Definition == ClusterCauses.RolledBack;
-            return namesRollback ? incident.Sentence : LeadWithDataEvidence(incident.Sentence, diagnosis);
+            return namesRollback ? incident.Sentence : AddDataEvidence(incident.Sentence, diagnosis);
         }
 
         var finding = diagnosis.MostUrgent ?? FindNotice(diagnosis) ?? diagnosis.Findings.FirstOrDefault(f => f.Level != Severity.Info);
         return finding?.Summary;
     }
 
-    /// <summary>Puts a consistency violation or a rollback before an incident's headline, which names only ongoing faults.</summary>
-    public static string LeadWithDataEvidence(string headline, Diagnosis diagnosis)
+    /// <summary>Adds a consistency violation or a rollback to an incident's headline, which names only ongoing faults.</summary>
+    public static string AddDataEvidence(string headline, Diagnosis diagnosis)
     {
         if (diagnosis.MostUrgent is { IsAboutData: true, IsFault: false, Cause: { } cause })
         {
@@ -48,7 +48,12 @@ internal static class StatusWording
         }
 
         var rollback = diagnosis.Findings.FirstOrDefault(finding => finding.IsRollback);
-        return rollback is null ? headline : $"{rollback.Headline}. {headline}";
+        if (rollback is null)
+        {
+            return headline;
+        }
+
+        return diagnosis.MostUrgent is { IsCriticalFault: true } ? $"{headline} {rollback.Headline}." : $"{rollback.Headline}. {headline}";
     }
 
     public static bool IsNotice(Finding finding) => finding is { Level: Severity.Info, IsNotice: true };

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Diagnostics;
 
-/// <summary>Tests the tie-breakers of the ranking. In each test, the finding that must come first is passed last.</summary>
+/// <summary>Tests the ranking. In each test, the finding that must come first is passed last.</summary>
 public sealed class RankingTests
 {
     private const string Follower = "m2:2379";
@@ -45,6 +45,32 @@ public sealed class RankingTests
 
         GetFirstEndpoint(CreateFault(EndpointCauses.BackendStalled, Follower), CreateFault(EndpointCauses.BackendStalled, leader))
             .Should().Be(leader);
+    }
+
+    [Fact]
+    public void Stalled_member_precedes_a_follower_that_is_down() =>
+        GetFirstEndpoint(CreateFault(EndpointCauses.Down, Follower), CreateFault(EndpointCauses.WritesStalled, OtherFollower))
+            .Should().Be(OtherFollower);
+
+    [Fact]
+    public void Leader_that_is_down_precedes_the_writes_that_wait_for_it()
+    {
+        var leader = TestClusters.Healthy().View.Leader!.Endpoint;
+
+        GetFirstEndpoint(CreateFault(EndpointCauses.WritesStalled, Follower), CreateFault(EndpointCauses.Down, leader)).Should().Be(leader);
+    }
+
+    [Fact]
+    public void Member_that_is_down_precedes_a_critical_fault_that_resolves_itself() =>
+        GetFirstEndpoint(CreateFault(EndpointCauses.Rejoining, Follower), CreateFault(EndpointCauses.Down, OtherFollower))
+            .Should().Be(OtherFollower);
+
+    [Fact]
+    public void Past_consistency_violation_precedes_a_critical_fault()
+    {
+        var violation = CreateFault(ClusterCauses.ConsistencyViolated, OtherFollower) with { IsFault = false };
+
+        GetFirstEndpoint(CreateFault(EndpointCauses.BackendStalled, Follower), violation).Should().Be(OtherFollower);
     }
 
     private static Finding CreateFault(Cause cause, string endpoint) =>

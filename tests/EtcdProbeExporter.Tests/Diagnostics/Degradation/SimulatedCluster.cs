@@ -37,6 +37,10 @@ internal sealed class SimulatedCluster
     /// <summary>Whether the exporter sees an election in each interval.</summary>
     public bool HoldsElections { get; set; }
 
+    public ulong Leader { get; set; } = 1;
+
+    public IReadOnlyList<RecordedRestore> Restores { get; set; } = [];
+
     public WriteMode WriteMode { get; set; } = WriteMode.Put;
 
     public Thresholds Thresholds
@@ -76,6 +80,7 @@ internal sealed class SimulatedCluster
         var state = new ClusterState(snapshot, endpoints, ClusterView.Create(endpoints), SplitBrainStatus.None)
         {
             RecentElections = [.. _elections],
+            Restores = Restores,
         };
         var diagnosis = Diagnosis.Diagnose(state, _memory);
         _memory = diagnosis.Memory;
@@ -86,7 +91,7 @@ internal sealed class SimulatedCluster
     private EndpointHealth Probe(SimulatedMember member, int index)
     {
         var isDown = member.State == EndpointState.Unreachable;
-        var probes = TestClusters.CreateEndpoint(index + 1, isDown ? null : TestMembers.Status((ulong)index + 1, 1));
+        var probes = TestClusters.CreateEndpoint(index + 1, isDown ? null : TestMembers.Status((ulong)index + 1, Leader));
         var operations = probes.Operations.Select(operation =>
         {
             var result = member.Probe(operation.Operation, _now);

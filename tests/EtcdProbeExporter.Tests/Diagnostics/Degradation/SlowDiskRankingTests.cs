@@ -1,0 +1,79 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Reports;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>Tests where a slow disk ranks among other problems. m1 is the leader.</summary>
+public sealed class SlowDiskRankingTests
+{
+    private static readonly SimulatedMember SlowDisk = new(2) { Metrics = WithFsyncs(0.8) };
+
+    private readonly SimulatedCluster _cluster = new();
+
+    [Fact]
+    public void Critical_disk_of_a_follower_precedes_a_leader_that_lacks_or_lacked_CPU()
+    {
+        var starved = new SimulatedMember(0.3) { Metrics = Healthy.Metrics with { MeanGcPause = Seconds(0.08) } };
+        var failing = new SimulatedMember(5) { Metrics = WithFsyncs(4) };
+        _cluster.Run(60, starved, new(0.3), new(0.3));
+
+        var diagnoses = _cluster.Run(60, starved, failing, new(0.3)).Concat(_cluster.Run(35, Healthy, failing, Healthy));
+
+        diagnoses.Should().AllSatisfy(diagnosis =>
+        {
+            diagnosis.Findings.Should().Contain(finding => finding.Cause == DegradationCauses.CpuStarvation);
+            diagnosis.FirstStep!.Member.Should().Be("m2");
+        });
+        _cluster.Incident!.Cause.Cause.Should().Be("slow_disk");
+    }
+
+    [Theory]
+    [InlineData(0.8, "slow_disk", "WAL fsync is slow")]
+    [InlineData(0.2, "rolled_back", "The cluster lost data")]
+    public void Disk_precedes_a_rollback_only_if_it_is_critical(double fsync, string cause, string headline)
+    {
+        RollBack();
+
+        var diagnosis = _cluster.Run(30, Healthy, SlowDisk with { Metrics = WithFsyncs(fsync) }, Healthy)[^1];
+
+        diagnosis.FirstStep!.Cause.Name.Should().Be(cause);
+        AlertDiagnosis.Create(diagnosis)!.Text.Should().StartWith(headline);
+        StatusWording.AddDataEvidence(_cluster.Incident!.Sentence, diagnosis).Should().StartWith(headline).And.Contain("lost data");
+    }
+
+    [Fact]
+    public void Rollback_behind_a_critical_disk_still_holds_back_the_start_of_a_member()
+    {
+        RollBack();
+
+        _cluster.Run(30, SlowDisk, new(2), Down)[^1].Findings.Single(finding => finding.Cause == EndpointCauses.Down).StepText
+            .Should().Contain("only if it was restored");
+    }
+
+    [Fact]
+    public void Critical_disk_of_the_leader_precedes_a_member_that_is_down() =>
+        _cluster.Run(30, SlowDisk, new(2), Down)[^1].FirstStep!.Member.Should().Be("m1");
+
+    [Fact]
+    public void Member_that_is_down_comes_first_if_the_quorum_therefore_waits_for_a_slow_follower() =>
+        _cluster.Run(30, new(2), SlowDisk, Down).Should().OnlyContain(diagnosis => diagnosis.FirstStep!.Member == "m3");
+
+    [Fact]
+    public void Lost_quorum_precedes_a_critical_disk_at_once()
+    {
+        _cluster.Run(60, SlowDisk, new(2), new(2));
+
+        _cluster.Run(5, SlowDisk, Down, Down)[0].FirstStep!.Action.Should().Be(RemediationAction.Start);
+    }
+
+    private void RollBack()
+    {
+        var now = _cluster.Run(5, Healthy, Healthy, Healthy)[0].State.TakenAt;
+        _cluster.Restores = [new RecordedRestore(now, new SnapshotRestore(7, 2, 3101, 11))];
+    }
+}
