@@ -10,7 +10,9 @@ internal static class Phrases
 
     public const string NeededForQuorum = "need it for quorum";
 
-    public const string TransferLeadership = "so transfer leadership";
+    public const string TransferLeadership = "Transfer leadership";
+
+    public const string MoveClients = "Move clients";
 
     public const string RuledOut = "rule out";
 

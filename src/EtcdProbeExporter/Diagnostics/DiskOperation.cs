@@ -24,8 +24,13 @@ internal sealed record DiskOperation(
     public bool IsStillSlow(MemberMetricsSummary metrics) => EvaluateRecent(metrics) is not null;
 
     /// <summary>Returns whether even the mean is above the warning threshold.</summary>
-    public bool IsSlowOnAverage(MemberMetricsSummary metrics) =>
-        InWindow(metrics)?.Mean >= Threshold.Warning || Recent(metrics)?.Mean >= Threshold.Warning;
+    public bool IsSlowOnAverage(MemberMetricsSummary metrics) => GetMean(metrics) >= Threshold.Warning;
+
+    /// <summary>Returns the mean of the window or of the last few seconds, whichever is higher. Null if no operation completed.</summary>
+    public TimeSpan? GetMean(MemberMetricsSummary metrics) => new[] { InWindow(metrics)?.Mean, Recent(metrics)?.Mean }.Max();
+
+    /// <summary>Returns a lower bound of the slowest operation in the window, or null if none completed.</summary>
+    public TimeSpan? GetLongest(MemberMetricsSummary metrics) => InWindow(metrics) is { Count: > 0 } all ? all.LongestAtLeast : null;
 
     /// <summary>Returns the severity of the last few seconds, or null if they were fast or had a single outlier.</summary>
     public Severity? EvaluateRecent(MemberMetricsSummary metrics) => Threshold.EvaluateSustained(Recent(metrics));

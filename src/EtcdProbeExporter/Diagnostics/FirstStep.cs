@@ -102,8 +102,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// </summary>
     private static string SelectTemplate(Finding finding, ClusterState state, Signal? largestChange)
     {
-        // The check that found the cause wrote this one, as SlowDiskStep does for a slow disk. TrackedDegradation withdraws it if the
-        // leader has changed since.
+        // The check that found the cause wrote this one, as SlowDiskStep does for a slow disk.
         if (finding.StepTemplate is { } fromEvidence)
         {
             return fromEvidence;

@@ -27,7 +27,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
             stack,
             inbox,
             $"WAL fsync is slow on all members, and slowest on {slowest.Name}.",
-            "Reduce other I/O on the disk",
+            $"Move clients that are pinned to member {slowest.Name} ",
             "EtcdWalFsyncSlow",
             "EtcdBackendCommitSlow");
     }

@@ -59,6 +59,30 @@ public sealed class SlowDiskTests
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
     }
 
+    [EtcdFact("strace")]
+    public async Task Slow_leader_is_relieved_by_a_transfer_and_then_by_moving_its_clients()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd, "5s");
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
+        var leader = await etcd.WaitForLeaderAsync();
+        var followers = etcd.Members.Where(member => member != leader).ToList();
+
+        await using var first = await followers[0].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(40));
+        await using var second = await followers[1].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(40));
+        await using var slowest = await leader.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(400));
+
+        var metrics = await WaitForStepAsync("Transfer leadership to ");
+        await etcd.MoveLeaderAsync(followers.First(m => metrics.Contains($"Transfer leadership to {m.Name} ", StringComparison.Ordinal)));
+        await WaitForStepAsync($"Move clients that are pinned to member {leader.Name} ");
+
+        Task<string> WaitForStepAsync(string start) => Condition.EventuallyAsync(
+            () => exporter.GetPageAsync("/metrics"),
+            page => page.Contains($"first_step=\"{start}", StringComparison.Ordinal),
+            Condition.Deadline,
+            $"the step begins with '{start}'");
+    }
+
     /// <summary>Counts the puts above the bucket bound. Returns null if the histogram is empty or has no such bucket.</summary>
     private static double? CountSlowPuts(Scrape scrape, EtcdMember member, string bucketBound)
     {

@@ -71,7 +71,7 @@ public sealed class DisruptionGateTests
         string?[] leaders = [diagnosis.FirstStep!.Cause.Name, diagnosis.Findings[0].Cause?.Name, diagnosis.Problem!.Cause!.Name];
         leaders.Should().AllSatisfy(cause => (cause == "inconsistent").Should().Be(!isAdvised));
         (AlertDiagnosis.Create(diagnosis)!.Rank == 6).Should().Be(!isAdvised);
-        StatusWording.LeadWithDataEvidence("m1 is down.", diagnosis).Should()
+        StatusWording.AddDataEvidence("m1 is down.", diagnosis).Should()
             .Be(isAdvised ? "m1 is down." : "The cluster violated a consistency guarantee. m1 is down.");
     }
 

@@ -56,11 +56,14 @@ internal static partial class DegradationCauses
                     + $"and most take {Format(suspect.Metrics.WalFsync!.Usual)}")
             let described = finding with
             {
-                // These are metric labels, and the search for slow fsyncs takes over whenever several stall in a row.
+                // This is a metric label, and the search for slow fsyncs takes over whenever several stall in a row.
                 Headline = DescribeSlowDisks(window.Thresholds.WalFsync, stalling, IsEverywhere(stalling, window)),
-                StepTemplate = SlowDiskStep.Find(suspect, window),
             }
-            select new DegradationEvidence(described, 2 * GetLongest(suspect)) { ShowsImpact = true };
+            select new DegradationEvidence(described, 2 * GetLongest(suspect))
+            {
+                ShowsImpact = true,
+                DiskStep = CreateDiskStep(suspect, window),
+            };
 
         static TimeSpan GetLongest(MemberWindow member) => member.Metrics.WalFsync!.LongestAtLeast;
     }
@@ -82,7 +85,7 @@ internal static partial class DegradationCauses
         {
             var latencies = slow.OrderBy(member => member != suspect).Select(m => $"{m.Name} {Format(operation.GetP99(m.Metrics))}");
             var summary = $"{operation.Name} is slow{(isEverywhere ? " on all members" : "")}: {JoinFirst([.. latencies])} "
-                + $"(warning from {Format(operation.Threshold.Warning)})";
+                + $"({DescribeThresholds(operation, commit, stillSlow)})";
             var evidence = JoinEvidence(
                 $"p99 over up to {FormatDuration(suspect.Metrics.Window)}",
                 suspect.Metrics.HasSentSnapshot ? $"{suspect.Name} sent a snapshot in that time" : "");
@@ -93,7 +96,6 @@ internal static partial class DegradationCauses
             {
                 Headline = DescribeSlowDisks(operation, slow, isEverywhere),
                 Level = severities.MostSevere()!.Value,
-                StepTemplate = cause.IsDegradation ? SlowDiskStep.Find(suspect, window) : null,
             };
             var latency = stillSlow.Max(member => fsync.GetP99(member.Metrics).AtLeast(commit.GetP99(member.Metrics)));
             yield return new DegradationEvidence(AddClientWork(finding, window, IsWriteVolume), latency)
@@ -102,8 +104,25 @@ internal static partial class DegradationCauses
                 CanDelayHeartbeats = HasCriticalFsyncs(window),
                 ShowsImpact = window.Delay is not null && operation.EvaluateRecent(suspect.Metrics) == Severity.Critical,
                 CoveredAlerts = [SlowCommits.Alert],
+                DiskStep = cause.IsDegradation ? CreateDiskStep(suspect, window) : null,
             };
         }
+    }
+
+    /// <summary>Cites the threshold that makes the finding critical, or both thresholds, because failing requests can also do so.</summary>
+    private static string DescribeThresholds(DiskOperation operation, DiskOperation commit, List<MemberWindow> slow)
+    {
+        var warning = $"warning from {Format(operation.Threshold.Warning)}";
+        if (FindCritical(operation) is null && FindCritical(commit) is { } member)
+        {
+            var latency = Format(commit.GetP99(member.Metrics));
+            return $"{warning}; {commit.Name} on {member.Name} {latency}, critical from {Format(commit.Threshold.Critical)}";
+        }
+
+        return $"{warning}, critical from {Format(operation.Threshold.Critical)}";
+
+        MemberWindow? FindCritical(DiskOperation measured) =>
+            slow.Where(m => measured.GetSeverity(m.Metrics) == Severity.Critical).MaxBy(m => measured.GetP99(m.Metrics));
     }
 
     /// <summary>Returns the members on which the operation is above the warning threshold, unless a lack of CPU may explain that.</summary>

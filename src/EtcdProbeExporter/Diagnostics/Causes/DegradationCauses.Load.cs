@@ -105,8 +105,6 @@ internal static partial class DegradationCauses
         }
 
         var step = finding.StepTemplate ?? cause.StepTemplate;
-        return cause.Target == RemediationTarget.Disk
-            ? $"{check} The disk may be at its throughput limit. {step}"
-            : $"{step} Client traffic has also grown. {check}";
+        return $"{step} Client traffic has also grown. {check}";
     }
 }

@@ -1,57 +1,85 @@
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 /// <summary>
-/// Writes the step for a slow disk. The step in the alert's <c>first_steps</c> leaves it to the reader whether a leadership transfer would
-/// help. The members' metrics usually answer that.
+/// The step for a slow disk, with the quickest relief first: transfer leadership, move the pinned clients, and then find the cause. The
+/// step in the alert's <c>first_steps</c> leaves it to the reader which of those would help. The members' metrics usually answer that.
 /// </summary>
-internal static class SlowDiskStep
+/// <remarks>The text is a metric label and members can have long names, so it names each member only once.</remarks>
+internal sealed record SlowDiskStep
 {
-    private const string ReduceLoad = "Reduce other I/O on the disk of node {node}.";
-
-    private const string TransferLeadership =
-        "Member {member} is the leader, so transfer leadership to a member with a fast disk (etcdctl move-leader).";
-
     private const string CheckForPauses =
         "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
         + "Only some of its fsyncs are slow, which a process that pauses also reports.";
 
-    /// <summary>Returns the template, or null if the metrics do not answer the question and the cause's own step applies.</summary>
-    public static string? Find(MemberWindow suspect, ClusterWindow window)
+    /// <summary>The endpoint of the leader if its own disk is slow, or null.</summary>
+    public string? SlowLeader { get; init; }
+
+    /// <summary>The endpoint of the voter that should replace <see cref="SlowLeader"/>, or null if none is known to be faster.</summary>
+    public string? Successor { get; init; }
+
+    /// <summary>Whether another member has a much faster disk than the suspect, or null if the figures are missing.</summary>
+    public bool? HasFasterMember { get; init; }
+
+    /// <summary>Whether so few fsyncs are slow that the process may be pausing instead.</summary>
+    public bool MayBePausing { get; init; }
+
+    /// <summary>Returns whether the member is a healthy voter that has not just lost the leadership.</summary>
+    public static bool CanTakeOver(MemberWindow member, ClusterWindow window)
     {
-        if (MayBePausing(suspect, window.Thresholds.WalFsync))
+        // A leader whose disk hangs is replaced before its state or its figures show that.
+        var state = window.State;
+        var wasJustReplaced = member.Label == state.PreviousLeader?.Endpoint && state.TakenAt - state.LeaderSince < 3 * window.Timeout;
+        if (wasJustReplaced || member.Endpoint.Probes.Status is not { IsLearner: false })
         {
-            return CheckForPauses;
+            return false;
         }
 
-        if (window.Leader is null)
-        {
-            return null;
-        }
-
-        if (window.Leader != suspect)
-        {
-            return ReduceLoad;
-        }
-
-        var voters = window.Members.Where(member => member.Endpoint.Probes.Status is { IsLearner: false }).ToList();
-        var slowVoters = voters.FindAll(member => HasSlowDisk(member, window.Thresholds));
-        if (voters.Except(slowVoters).Any(member => member is { Endpoint.Traits.IsUsable: true, Metrics.WalFsync.Count: > 0 }))
-        {
-            return $"{ReduceLoad} {TransferLeadership}";
-        }
-
-        var areAllVotersSlow = slowVoters.Count == window.State.View.Voters?.Count;
-        return areAllVotersSlow ? ReduceLoad : null;
+        // Writes through a healthy follower time out too if the leader is very slow.
+        var waitsForLeader = member.Endpoint.Stall == StallLocation.Undetermined && window.Leader is { Endpoint.Traits.FailsWrites: true };
+        return member.Endpoint.Traits.IsUsable || waitsForLeader;
     }
 
-    private static bool MayBePausing(MemberWindow member, DiskOperation fsync) =>
-        fsync.GetSeverity(member.Metrics) == Severity.Warning && !fsync.IsSlowOnAverage(member.Metrics) && !member.Metrics.HasLongFsync;
+    /// <summary>An exporter that probes only one member sees no quorum agree on the leader.</summary>
+    public static MemberWindow? FindLeader(ClusterWindow window) =>
+        window.Members is [{ Endpoint.Probes.Status.ClaimsLeadership: true } only] ? only : window.Leader;
 
-    private static bool HasSlowDisk(MemberWindow member, Thresholds thresholds) =>
-        thresholds.WalFsync.IsAboveThreshold(member.Metrics)
-        || thresholds.BackendCommit.IsAboveThreshold(member.Metrics)
-        || member.Metrics.HasRecurringLongFsyncs;
+    /// <summary>Returns the template of the step.</summary>
+    /// <param name="window">The current window. The step outlives its evidence, and the leader may have changed since.</param>
+    /// <param name="grownWork">The client work that may exhaust the disk, or null.</param>
+    public string Format(ClusterWindow window, Signal? grownWork)
+    {
+        var sentences = MayBePausing ? [grownWork?.Check, CheckForPauses] : DescribeRelief(window).Append(DescribeRepair(grownWork));
+        return string.Join(' ', sentences.OfType<string>());
+    }
+
+    private IEnumerable<string?> DescribeRelief(ClusterWindow window)
+    {
+        var isStillLeader = SlowLeader is not null && SlowLeader == FindLeader(window)?.Label;
+        if (isStillLeader && window.FindMember(Successor) is { } successor && CanTakeOver(successor, window))
+        {
+            yield return $"Transfer leadership to {successor.Name} (etcdctl move-leader).";
+        }
+
+        if (HasFasterMember == true)
+        {
+            yield return "Move clients that are pinned to member {member} to the faster members.";
+        }
+        else if (HasFasterMember is null)
+        {
+            var transfer = isStillLeader && Successor is null ? "transfer leadership to it (etcdctl move-leader), and " : "";
+            yield return $"If another member has a much faster disk, {transfer}move clients that are pinned to member {{member}} there.";
+        }
+    }
+
+    private string DescribeRepair(Signal? grownWork)
+    {
+        var owner = HasFasterMember == false ? "member {member} on node {node}" : "node {node}";
+        return grownWork is null
+            ? $"Reduce other I/O on the disk of {owner}: find the process or the limit that slows it."
+            : $"{grownWork.Check} Check the disk of {owner} for a throughput limit and other I/O.";
+    }
 }

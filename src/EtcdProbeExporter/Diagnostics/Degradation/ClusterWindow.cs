@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Diagnostics.Changes;
 using EtcdProbeExporter.Health;
 
@@ -19,6 +20,7 @@ internal sealed class ClusterWindow
         Findings = findings;
         Thresholds = memory.Thresholds;
         Timeout = memory.Timeout;
+        PreviousDiskStep = memory.Degradation.DiskStep;
         HasOutage = outages.Count > 0;
         OutageChangedAt = outageChangedAt;
         Start = Instant.Max(outageChangedAt, now - timing.Window);
@@ -40,6 +42,9 @@ internal sealed class ClusterWindow
 
     /// <summary>The probe timeout.</summary>
     public TimeSpan Timeout { get; }
+
+    /// <inheritdoc cref="DegradationTracker.DiskStep"/>
+    public SlowDiskStep? PreviousDiskStep { get; }
 
     public Instant Start { get; }
 

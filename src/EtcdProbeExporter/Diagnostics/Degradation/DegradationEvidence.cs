@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
 
 namespace EtcdProbeExporter.Diagnostics.Degradation;
 
@@ -30,6 +31,9 @@ internal sealed record DegradationEvidence(Finding Finding, TimeSpan Latency)
 
     /// <summary>The other alerts whose notes would only repeat the finding.</summary>
     public IReadOnlyList<Alert> CoveredAlerts { get; init; } = [];
+
+    /// <summary>The step for a slow disk, or null if the finding's own step applies.</summary>
+    public SlowDiskStep? DiskStep { get; init; }
 
     public bool Affects(string endpoint) => Finding.DegradedEndpoints.Contains(endpoint);
 

@@ -14,6 +14,9 @@ internal sealed record DegradationTracker
 {
     public static readonly DegradationTracker None = new();
 
+    /// <summary>The step that the latest evaluation gave for a slow disk, or null.</summary>
+    public SlowDiskStep? DiskStep => Reported.Select(attribution => attribution.Evidence.DiskStep).FirstOrDefault(step => step is not null);
+
     /// <summary>The degradations that the latest evaluation reported, and what they explain.</summary>
     private List<Attribution> Reported { get; init; } = [];
 
@@ -153,7 +156,7 @@ internal sealed record DegradationTracker
             degradation = degradation with { LastImpact = (impact, state.Probes.TakenAt) };
         }
 
-        var rootCause = degradation.CreateFinding(consequences, state);
+        var rootCause = degradation.CreateFinding(consequences, attribution.Window);
         var marked = others.ConvertAll(other => consequences.Contains(other) ? other with { CausedBy = rootCause } : other);
         return (degradation, rootCause, marked);
     }

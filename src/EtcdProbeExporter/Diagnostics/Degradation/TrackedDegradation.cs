@@ -1,7 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Degradation;
 
@@ -37,20 +35,17 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Evidence
         Evidence.HasKnownCause && Timeline.IsEstablished && Suspect == other.Suspect && Timeline.Follows(other.Timeline);
 
     /// <param name="consequences">The findings that the degradation explains. It is as severe as they are.</param>
-    public Finding CreateFinding(IEnumerable<Finding> consequences, ClusterState state)
+    public Finding CreateFinding(IEnumerable<Finding> consequences, ClusterWindow window)
     {
         var finding = Timeline.IsStale ? DescribeStaleEvidence() : Evidence.Finding;
         var impact = LastImpact is { } last && Timeline.Now - last.At < Timeline.QuietPeriod ? last.Impact : Impact.None;
-
-        // The step for a disk may advise a leadership transfer, which is wrong once another member leads.
-        var isStepOutdated = finding.Cause!.Target == RemediationTarget.Disk && state.TakenAt - state.LeaderSince < Timeline.Pause;
         return finding with
         {
             Level = consequences.Select(consequence => (Severity?)consequence.Level).Append(finding.Level).MostSevere()!.Value,
             Impact = impact,
             IsFault = impact != Impact.None && (Evidence.HasKnownCause || !Timeline.IsStale),
             Age = Timeline.Now - Timeline.Since,
-            StepTemplate = isStepOutdated ? null : finding.StepTemplate,
+            StepTemplate = Evidence.DiskStep?.Format(window, finding.GrownWork) ?? finding.StepTemplate,
         };
     }
 

@@ -18,7 +18,7 @@ public sealed class DegradationStepTests
 
     [Fact]
     public void Leader_with_a_slow_disk_hands_over_to_a_member_with_a_fast_one() =>
-        GetStep(SlowDisk, SlowDisk, Healthy).Should().Mention("m1", Phrases.TransferLeadership);
+        GetStep(SlowDisk, SlowDisk, Healthy).Should().Mention(Phrases.TransferLeadership, "m3", "m1");
 
     [Fact]
     public void Follower_with_a_slow_disk_needs_no_leadership_transfer() =>
@@ -33,7 +33,7 @@ public sealed class DegradationStepTests
     {
         var unknown = Healthy with { Metrics = new MemberMetricsSummary() };
 
-        GetStep(SlowDisk, unknown, unknown).Should().Mention("If", "m1", "leader", "healthy disk")
+        GetStep(SlowDisk, unknown, unknown).Should().Mention("If", "faster disk", "leadership", "m1")
             .And.NotContain(Phrases.TransferLeadership);
     }
 

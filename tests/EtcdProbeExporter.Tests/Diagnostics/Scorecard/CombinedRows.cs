@@ -15,16 +15,16 @@ internal static class CombinedRows
         .. Combine("freeze", "frozen m2", by: 20),
         .. Combine("wal-hangs", "disk_hangs m2", by: 15),
         .. Combine("backend-hangs", "backend_hangs m2", by: 15),
-        .. Combine("leader-disk-hangs", "disk_hangs m0", by: 15),
+        .. Combine("leader-disk-hangs", "disk_hangs m0", by: 15, NeverSays($"{Phrases.TransferLeadership} to m0")),
         .. Combine("peer-partition", "cut_from_peers m2", by: 10),
         .. Combine("client-partition", "cut_from_clients m2", by: 25),
         .. Combine("lease-renewals-dropped", "not_renewed m[12]", by: 20),
         .. Combine("quota-exceeded", "no_space m.", by: 20),
     ];
 
-    private static IEnumerable<ScorecardRow> Combine(string outage, string step, int by)
+    private static IEnumerable<ScorecardRow> Combine(string outage, string step, int by, params Expectation[] others)
     {
-        Expectation[] expectations = [Advises(step, by), HasFinding(step, by), HasIncident(step)];
+        Expectation[] expectations = [Advises(step, by), HasFinding(step, by), HasIncident(step), .. others];
         return
         [
             new(outage, expectations),

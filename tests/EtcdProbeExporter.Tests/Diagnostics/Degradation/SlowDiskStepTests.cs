@@ -1,0 +1,123 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+
+/// <summary>Tests that the step for a slow disk begins with the quickest relief. m1 is the leader.</summary>
+public sealed class SlowDiskStepTests
+{
+    private readonly SimulatedCluster _cluster = new();
+
+    [Theory]
+    [InlineData(0.4, 0.04, 0.04, "Transfer leadership to m2 *Move clients *member m1 *node m1: find the process*")]
+    [InlineData(0.4, 0.045, 0.04, "Transfer leadership to m2 *")]
+    [InlineData(0.4, 0.1, 0.001, "Transfer leadership to m3 *")]
+    [InlineData(0.4, 2, 0.001, "Transfer leadership to m3 *Move clients *member m2 *")]
+    [InlineData(0.04, 0.4, 0.04, "Move clients *member m2 *node m2: find the process*")]
+    [InlineData(0.4, 0.2, 0.2, "Reduce other I/O *member m1 on node m1*")]
+    [InlineData(0.04, 0.02, 0.02, "Reduce other I/O *")]
+    public void Step_moves_work_only_to_a_much_faster_disk(double leader, double second, double third, string step)
+    {
+        var diagnosis = _cluster.Run(60, Fsyncs(leader), Fsyncs(second), Fsyncs(third))[^1];
+
+        diagnosis.FirstStep!.Text.Should().Match(step);
+        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Be(diagnosis.FirstStep.Text);
+    }
+
+    [Theory]
+    [InlineData(0.8, 0.002, "Transfer leadership to m2 *Move clients *member m1 *find the process*")]
+    [InlineData(0.002, 0.8, "Move clients *member m2 *find the process*")]
+    public void Slow_commits_get_the_same_order(double leader, double follower, string step) =>
+        GetStep(Commits(leader), Commits(follower), Commits(0.002)).Should().Match(step);
+
+    [Fact]
+    public void Relief_precedes_the_search_for_a_client_that_writes_more() =>
+        GetStep(Fsyncs(0.4).With("bytes from clients", 5e6), Healthy, Healthy)
+            .Should().Match("Transfer leadership *Move clients *Find the client *");
+
+    [Fact]
+    public void Follower_whose_writes_time_out_behind_the_leader_can_take_over() =>
+        GetStep(new(5) { Metrics = WithFsyncs(4) }, new(5), new(5)).Should().StartWith("Transfer leadership to m2 ");
+
+    [Fact]
+    public void Voter_that_lacks_CPU_does_not_take_over()
+    {
+        var starved = Healthy with { Metrics = Healthy.Metrics with { MeanGcPause = Seconds(0.08) } };
+
+        GetStep(Fsyncs(0.8), starved, Healthy).Should().StartWith("Transfer leadership to m3 ");
+    }
+
+    [Fact]
+    public void Voter_with_slow_commits_does_not_take_over() =>
+        GetStep(Commits(0.2, fsync: 0.2), Commits(2), Commits(0.002)).Should().StartWith("Transfer leadership to m3 ");
+
+    [Theory]
+    [InlineData(0.06, false)]
+    [InlineData(0.8, true)]
+    public void Leader_on_a_busy_machine_hands_over_only_if_CPU_cannot_explain_its_fsyncs(double fsync, bool transfers)
+    {
+        var members = new[] { fsync, 0.005, 0.005 }.Select(Fsyncs)
+            .Select(member => member with { Metrics = member.Metrics with { ResponseTime = Seconds(0.1) } });
+
+        GetStep([.. members]).Contains("move-leader", StringComparison.Ordinal).Should().Be(transfers);
+    }
+
+    [Fact]
+    public void Busy_leader_with_slow_commits_and_fast_fsyncs_does_not_hand_over() =>
+        GetStep(Commits(0.4).With("CPU used", 1), Commits(0.002), Commits(0.002)).Should().NotContain("move-leader");
+
+    [Fact]
+    public void Step_keeps_its_voter_while_the_figures_vary()
+    {
+        var step = GetStep(Fsyncs(0.4), Fsyncs(0.2), Fsyncs(0.12));
+
+        step.Should().StartWith("Transfer leadership to m3 ");
+        GetStep(Fsyncs(0.4), Fsyncs(0.15), Fsyncs(0.15)).Should().Be(step);
+        GetStep(Fsyncs(0.4), Fsyncs(0.1), Fsyncs(0.12)).Should().Be(step);
+    }
+
+    [Fact]
+    public void One_slow_metrics_response_does_not_withdraw_the_transfer()
+    {
+        var step = GetStep(Fsyncs(0.04), Healthy, Healthy);
+        var delayed = Fsyncs(0.04) with { Metrics = WithFsyncs(0.04) with { LatestResponseTime = Seconds(0.05) } };
+
+        GetStep(delayed, Healthy, Healthy).Should().Be(step).And.StartWith(Phrases.TransferLeadership);
+    }
+
+    [Theory]
+    [InlineData(0.4, 0.04)]
+    [InlineData(0.001, 0.001)]
+    public void Transfer_leaves_the_rest_of_the_step_even_if_the_evidence_pauses(double formerLeader, double others)
+    {
+        var before = GetStep(Fsyncs(0.4), Fsyncs(others), Fsyncs(others));
+
+        _cluster.Leader = 2;
+        var after = _cluster.Run(40, Fsyncs(formerLeader), Fsyncs(others), Fsyncs(others)).Select(diagnosis => diagnosis.FirstStep!.Text);
+
+        after.Distinct().Should().Equal(before[before.IndexOf(Phrases.MoveClients, StringComparison.Ordinal)..]);
+    }
+
+    [Theory]
+    [InlineData(0.8, "critical from 500 ms")]
+    [InlineData(0.4, "backend commit on m1 800 ms, critical from 250 ms")]
+    public void Critical_finding_cites_the_critical_threshold(double fsync, string threshold)
+    {
+        var finding = _cluster.Run(30, Commits(0.8, fsync), Healthy, Healthy)[^1].MostUrgent!;
+
+        finding.Level.Should().Be(Severity.Critical);
+        finding.Summary.Should().Contain(threshold);
+    }
+
+    private static SimulatedMember Fsyncs(double seconds) => new(0.5) { Metrics = WithFsyncs(seconds) };
+
+    private static SimulatedMember Commits(double seconds, double fsync = 0.001) => new(0.5)
+    {
+        Metrics = WithFsyncs(fsync) with { BackendCommit = Disk((seconds, 20)), RecentBackendCommit = Disk((seconds, 4)), Deletes = 0 },
+    };
+
+    private string GetStep(params SimulatedMember[] members) => _cluster.Run(60, members)[^1].FirstStep!.Text;
+}
