@@ -56,6 +56,7 @@ internal sealed class RunbookShell : IDisposable
         ["mv"] = @"-n /\S+ /\S+",
         ["oc"] = @"get clusteroperator etcd -o wide|-n [\w-]+ (rsh -c etcdctl etcd-\S+ bash"
             + @"|logs -l \S+|logs (etcd-\S+ -c etcd|deployment/\S+) (--since \d+m|--previous))",
+        ["pidstat"] = @"-d \d+ \d+",
         ["ping"] = @"-M do -s \d+ -c \d+ \S+",
         ["systemctl"] = @"((start|stop|restart) [\w-]+|daemon-reload)",
 
@@ -73,6 +74,7 @@ internal sealed class RunbookShell : IDisposable
         @"1 etcd-probe-exporter check-disk .*", // The disk is slow.
         @"[12] etcd-probe-exporter check --upgrade-to .*", // There is a blocker, or the members are newer.
         @"[12] grep -E \S+ /sys/fs/cgroup\S*/cpu.stat", // The cgroup has no CPU controller.
+        @"[12] grep -rs \. /sys/fs/cgroup .*", // No I/O limit is set, and other tests delete cgroups.
         @"1 du -xh .*", // Other tests delete files on the same file system.
         @"1 grep (\^D|-E \(etcd\|k3s\).*|-o retrans.*|-v  0\$)", // These search for symptoms.
         @"1 grep (-E Speed\|Duplex|-oE \S+_histograms.*)", // These read a stub, and settings that Prometheus prints only if they are set.
