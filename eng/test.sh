@@ -45,6 +45,7 @@ trap stop_jobs EXIT
 
 step "building"
 export DOTNET_TieredPGO=0 # The compiler and the tests exit before profile-guided optimization pays off.
+export DOTNET_EnableDiagnostics=0 # Each exporter that a test kills would leave three sockets and pipes in /tmp.
 tools=("${releases[@]}")
 case $mode in
   quick) build=(tests/quick.slnf -p:RunAnalyzers=false) ;;
@@ -54,7 +55,7 @@ case $mode in
     export TEST_ALL=true
     ;;
 esac
-dotnet build "${build[@]}" -c Release -v quiet &
+dotnet build "${build[@]}" -c Release -v quiet -nodeReuse:false &
 build_pid=$!
 "$root/eng/install-test-tools.sh" "${tools[@]}" # Runs in the foreground because sudo may prompt for a password.
 with_progress building wait "$build_pid"

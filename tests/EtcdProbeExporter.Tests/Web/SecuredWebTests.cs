@@ -21,7 +21,7 @@ using Microsoft.AspNetCore.Connections;
 namespace EtcdProbeExporter.Tests.Web;
 
 /// <summary>Tests the HTTP server with a web configuration file, over real sockets.</summary>
-public sealed class SecuredWebTests : IAsyncDisposable
+public sealed class SecuredWebTests : IAsyncLifetime
 {
     private const string Hash = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"; // The crypt(3) hash of "secret".
     private const string Tls = "tls_server_config: { cert_file: server.pem, key_file: server-key.pem";
@@ -327,7 +327,9 @@ public sealed class SecuredWebTests : IAsyncDisposable
         error.ToString().Should().EndWith(" returned HTTP 401; set the username and password in --http.config.file\n");
     }
 
-    public async ValueTask DisposeAsync()
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
     {
         if (_server is not null)
         {
