@@ -21,9 +21,9 @@ alertmanager:
     receivers:
       # The stack's default receiver, which discards all other alerts, including etcd's warnings.
       - name: "null"
-      # Use this receiver only for etcd's alerts. It needs rules/etcd.tmpl. rules/alertmanager.yml has receivers for Slack and email.
+      # Use this receiver only for etcd's alerts. Its text is in rules/etcd.tmpl. rules/alertmanager.yml has receivers for Slack and email.
       - name: pager
         pagerduty_configs:
           - routing_key: YOUR-INTEGRATION-KEY # EDIT
-            description: '{{ template "etcd.title" . }}'
-            details: { firing: '{{ template "etcd.text" . }}', resolved: "" }
+            description: '{{ block "etcd.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+            details: { firing: '{{ block "etcd.text" . }}{{ end }}', resolved: "" }

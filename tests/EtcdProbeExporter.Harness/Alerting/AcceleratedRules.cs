@@ -38,7 +38,7 @@ internal static partial class AcceleratedRules
     public static string CreateAlertmanagerConfig(string receiverUrl) => GroupIntervalRegex()
         .Replace(File.ReadAllText(Path.Combine(RulesDirectory, "alertmanager.yml")), m =>
             m.Groups[1].Value + Divide(m.Groups[2].Value, DefaultFactor))
-        .Replace("[etcd.tmpl]", $"['{RulesDirectory}/etcd.tmpl']", StringComparison.Ordinal)
+        .Replace("[etcd.tmpl, /etc/prometheus/etcd/etcd.tmpl]", $"['{RulesDirectory}/etcd.tmpl']", StringComparison.Ordinal)
         .Replace("http://127.0.0.1:9099", receiverUrl, StringComparison.Ordinal);
 
     public static string Accelerate(string rules, TimeSpan minDuration, int factor) =>

@@ -17,7 +17,7 @@ public sealed class NotificationTemplateTests
         alert.Annotations["dashboard_url"] = "/d/etcd-probe-disk";
 
         (await NotifyAsync(alert)).Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: Summary of EtcdWalFsyncSlow.",
+            "etcd prod: Summary of EtcdWalFsyncSlow. [EtcdWalFsyncSlow]",
             "Do now: Reduce I/O.\n\n- EtcdWalFsyncSlow: Member m0 is slow.\n\nRunbook: etcd-probe-exporter runbook EtcdWalFsyncSlow"));
     }
 
@@ -30,7 +30,7 @@ public sealed class NotificationTemplateTests
             CreateAlert("C", "Third. Do now: Renew the certificate.", "Newest diagnosis.", step: ""));
 
         notifications.Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: New diagnosis.",
+            "etcd prod: New diagnosis. [several etcd alerts]",
             "Do now: New step.\n\n- A: First.\n- B: Second.\n- C: Third. Also do: Renew the certificate.\n\n"
                 + "Status page: http://x:10379/\nRunbook: http://x:10379/runbooks/B"),
             options => options.Excluding(notification => notification.TitleLink));
@@ -46,7 +46,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of B.");
+            notification.Title.Should().Be("etcd prod: Summary of B. [several etcd alerts]");
             notification.Text.Should().StartWith("Do now: Own step.").And.NotContain("Old step.");
         });
     }
@@ -62,7 +62,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation.");
+            notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation. [several etcd alerts]");
             notification.Text.Should().StartWith("Do now: Back up.").And.Contain("Full. Only after that: Defragment.")
                 .And.NotContain("Start m2.");
         });
@@ -81,7 +81,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be($"etcd prod: {title}");
+            notification.Title.Should().Be($"etcd prod: {title} [several etcd alerts]");
             notification.Text.Should().StartWith($"Do now: {step}").And.ContainAll("Check the volume.", "Start m2.");
         });
     }
@@ -109,7 +109,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of EtcdCertificateExpiring.");
+            notification.Title.Should().Be("etcd prod: Summary of EtcdCertificateExpiring. [EtcdCertificateExpiring]");
             notification.Text.Should().StartWith("Do now: Renew it.");
         });
     }
@@ -125,9 +125,31 @@ public sealed class NotificationTemplateTests
             var shown = pair.Key == NotificationInbox.Slack
                 ? "&lt;!channel&gt; &amp;amp; {{ .X }} Bcc: &lt;b&gt;"
                 : "<!channel> &amp; {{ .X }} Bcc: <b>";
-            pair.Value.Title.Should().Be($"etcd prod: {shown} is down.");
+            pair.Value.Title.Should().Be($"etcd prod: {shown} is down. [A]");
             pair.Value.Text.Should().StartWith($"Do now: Stop {shown}.\n\n- A: {shown} fails.\n");
         });
+    }
+
+    /// <summary>The configuration is in a directory of its own, as on Debian.</summary>
+    [ToolTheory("prometheus-alertmanager")]
+    [InlineData("rules", "etcd prod: Diagnosis. [A]")]
+    [InlineData("missing", "[A]")]
+    public async Task Page_arrives_if_the_template_is_with_the_rules_and_also_if_it_is_missing(string rulesDirectory, string title)
+    {
+        var example = await File.ReadAllTextAsync(Path.Combine(RuleFiles.RulesDirectory, "alertmanager.yml"));
+        await using var inbox = await NotificationInbox.StartAsync();
+        await using var webhook = await WebhookReceiver.StartAsync();
+        var configuration = inbox.Connect(example)
+            .Replace("/etc/prometheus/etcd", Path.Combine(Repository.Root, rulesDirectory), StringComparison.Ordinal)
+            .Replace("http://127.0.0.1:9099", webhook.Url, StringComparison.Ordinal)
+            .Replace("group_wait: 10s", "group_wait: 0s", StringComparison.Ordinal);
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(configuration);
+
+        await PostAsync(alertmanager, CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step."));
+
+        var notifications = await Condition.EventuallyAsync(
+            () => Task.FromResult(inbox.Latest), latest => latest.Count == 3, Condition.Deadline, "every channel is notified");
+        notifications.Values.Select(notification => notification.Title.Trim()).Should().AllBe(title);
     }
 
     private static PostedAlert CreateAlert(string name, string description, string diagnosis, string step) => new(
@@ -149,15 +171,20 @@ public sealed class NotificationTemplateTests
         await using var webhook = await WebhookReceiver.StartAsync();
         await using var alertmanager =
             await AlertmanagerProcess.StartAsync(inbox.Connect(AcceleratedRules.CreateAlertmanagerConfig(webhook.Url)));
-        using var http = new HttpClient();
-        using var response = await http.PostAsJsonAsync($"http://127.0.0.1:{alertmanager.Port}/api/v2/alerts", alerts);
-        response.EnsureSuccessStatusCode();
+        await PostAsync(alertmanager, alerts);
 
         return await Condition.EventuallyAsync(
             () => Task.FromResult(inbox.Latest),
             latest => latest.Values.Count(notification => notification.Text.Split("\n- ").Length > alerts.Length) == 3,
             TimeSpan.FromSeconds(60),
             "every channel lists all alerts");
+    }
+
+    private static async Task PostAsync(AlertmanagerProcess alertmanager, params PostedAlert[] alerts)
+    {
+        using var http = new HttpClient();
+        using var response = await http.PostAsJsonAsync($"http://127.0.0.1:{alertmanager.Port}/api/v2/alerts", alerts);
+        response.EnsureSuccessStatusCode();
     }
 
     private sealed record PostedAlert(Dictionary<string, string> Labels, Dictionary<string, string> Annotations, DateTime StartsAt);

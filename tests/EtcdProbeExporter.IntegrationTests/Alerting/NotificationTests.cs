@@ -97,7 +97,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
         {
             notification.Title.Should().StartWith("etcd default: ");
             notification.Text.Should().StartWith("Do now: ").And
-                .ContainAll("Reduce other I/O on its disk.", "Runbook: etcd-probe-exporter runbook Etcd");
+                .ContainAll("transfer leadership", "Move its clients", "Runbook: etcd-probe-exporter runbook Etcd");
         });
     }
 
@@ -127,7 +127,8 @@ public sealed class NotificationTests(ITestOutputHelper output)
             (await PlainHttp.TryGetAsync(url)).Should().NotBeNullOrEmpty(link);
         }
 
-        bool IsComplete(Notification notification) => notification.Title == $"etcd default: {diagnosis}"
+        bool IsComplete(Notification notification) =>
+            notification.Title.StartsWith($"etcd default: {diagnosis} [", StringComparison.Ordinal)
             && notification.Text.StartsWith($"Do now: {step}", StringComparison.Ordinal)
             && alerts.All(name => notification.Text.Contains($"\n- {name}: ", StringComparison.Ordinal));
 

@@ -1,6 +1,8 @@
 # Example Alertmanager configuration for these rules. Replace the receivers with your own.
 # Routing is by severity: critical pages, warning opens a ticket, and info is dropped.
-templates: [etcd.tmpl]
+
+# The template can be next to this file, or where the installation guide writes the rules. Alertmanager ignores a path that does not exist.
+templates: [etcd.tmpl, /etc/prometheus/etcd/etcd.tmpl]
 
 route:
   receiver: tickets
@@ -68,26 +70,28 @@ receivers:
     webhook_configs: [{ url: "http://127.0.0.1:9099/watchdog", send_resolved: false }] # your dead man's switch
 
   # Three receivers that use the notification template. Fill in your values, and name one in a route instead of pager or tickets.
+  # If etcd.tmpl is missing, "template" would drop the notification, whereas an empty "block" prints nothing. The part in brackets then
+  # keeps the title from being empty, which PagerDuty rejects.
   - name: slack
     slack_configs:
       - api_url: https://hooks.slack.com/services/YOUR/WEBHOOK/URL
         send_resolved: true
-        title: '{{ template "etcd.slack.title" . }}'
-        title_link: '{{ template "etcd.slack.title_link" . }}'
-        fallback: '{{ template "etcd.slack.title" . }}'
-        text: '{{ template "etcd.slack.text" . }}'
+        title: '{{ block "etcd.slack.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+        title_link: '{{ block "etcd.slack.title_link" . }}{{ end }}'
+        fallback: '{{ block "etcd.slack.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+        text: '{{ block "etcd.slack.text" . }}{{ end }}'
         mrkdwn_in: [pretext] # Not text, so that * and _ in a name are not formatting.
   - name: pagerduty
     pagerduty_configs:
       - routing_key: YOUR-INTEGRATION-KEY
-        description: '{{ template "etcd.title" . }}'
-        details: { firing: '{{ template "etcd.text" . }}', resolved: "" }
+        description: '{{ block "etcd.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+        details: { firing: '{{ block "etcd.text" . }}{{ end }}', resolved: "" }
   - name: email
     email_configs:
       - to: oncall@example.com
         from: alertmanager@example.com
         smarthost: smtp.example.com:587
         send_resolved: true
-        headers: { Subject: '{{ template "etcd.title" . }}' }
-        text: '{{ template "etcd.text" . }}'
+        headers: { Subject: '{{ block "etcd.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]' }
+        text: '{{ block "etcd.text" . }}{{ end }}'
         html: ""
