@@ -467,9 +467,9 @@ groups:
       summary: etcd cluster cannot tolerate another member failure.
       description: >-
         Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for 5 minutes.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdSplitBrain
@@ -483,9 +483,9 @@ groups:
       summary: etcd cluster may have a split brain.
       description: >-
         Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdStaleLeader
@@ -506,9 +506,9 @@ groups:
       summary: etcd member is a stale leader.
       description: >-
         Cluster {{ $labels.etcd_cluster }}: {{ or $labels.etcd_member $labels.etcd_endpoint "a member" }} still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdStaleLeader" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdStaleLeader" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdStaleLeader{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
@@ -530,9 +530,9 @@ groups:
       summary: etcd cluster has frequent leader changes.
       description: >-
         Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections in the last 15 minutes.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFrequentLeaderChanges" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFrequentLeaderChanges" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFrequentLeaderChanges{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdTermDivergence
@@ -546,9 +546,9 @@ groups:
       summary: etcd members are at different raft terms.
       description: >-
         Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for 2 minutes (currently by {{ $value }}).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdTermDivergence" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdTermDivergence" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdTermDivergence{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdMemberListMismatch
@@ -577,9 +577,9 @@ groups:
       summary: etcd members are running different versions.
       description: >-
         Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for 1 hour.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdVersionsDiffer" | query }}{{ .Labels.first_step }}{{ else }}Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdVersionsDiffer" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdVersionsDiffer{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 - name: etcd-probe-endpoint
@@ -640,9 +640,9 @@ groups:
       summary: etcd endpoint is unavailable.
       description: >-
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) has been unavailable or flapping for 5 minutes.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdEndpointDown" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdEndpointDown" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointDown{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdLeaseFailing
@@ -656,9 +656,9 @@ groups:
       summary: etcd lease expired early or failed to expire.
       description: >-
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): a probe lease expired before its TTL or failed to expire.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdLargePacketsLost
@@ -672,9 +672,9 @@ groups:
       summary: Large packets to or from an etcd endpoint are being dropped.
       description: >-
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLargePacketsLost" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLargePacketsLost" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLargePacketsLost{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Recorded because the alert reads a 9m range of it.
@@ -700,9 +700,9 @@ groups:
       summary: Writes through an etcd endpoint are slow.
       description: >-
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes took longer than 100ms, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdProbeSlowWrites" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdProbeSlowWrites" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeSlowWrites{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
@@ -875,9 +875,9 @@ groups:
       summary: etcd cluster is burning its write error budget too fast.
       description: >-
         Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last 6 hours (budget 0.1%).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
@@ -919,9 +919,9 @@ groups:
       summary: etcd cluster is burning its write latency budget too fast.
       description: >-
         Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
 - name: etcd-probe-upkeep
@@ -1002,9 +1002,9 @@ groups:
       summary: Large range reads are delaying watches on an etcd endpoint.
       description: >-
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Configure a separate HTTP listener, as the runbook describes.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWatchStarved" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Configure a separate HTTP listener, as the runbook describes.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWatchStarved" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStarved{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdLearnerLagging

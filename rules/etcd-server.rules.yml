@@ -35,9 +35,9 @@ groups:
       summary: etcd member WAL fsync latency is high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 25ms).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
@@ -66,7 +66,7 @@ groups:
       summary: etcd member WAL fsync latency is very high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 500ms).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
@@ -89,9 +89,9 @@ groups:
       summary: etcd member backend commit latency is high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 25ms).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
@@ -114,7 +114,7 @@ groups:
       summary: etcd member backend commit latency is very high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 250ms).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
@@ -145,6 +145,31 @@ groups:
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Warns if fewer members have the histograms for the alerts above than respond to an exporter's reads. Proxies and kine have no member_info.
+  # The last operand finds a site's own etcd job, whose labels match no cluster. Its members could belong to any of them.
+  - alert: EtcdDiskMetricsMissing
+    expr: |-
+      max by (etcd_cluster) (count by (job, instance, etcd_cluster) (group by (job, instance, etcd_cluster, member_id) (
+        etcd_probe_member_info and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+      ))) > (
+        count by (etcd_cluster) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"})
+          or 0 * group by (etcd_cluster) (etcd_probe_member_info)
+      ) unless on () (
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"}
+          unless on (etcd_cluster) etcd_probe_endpoint_configured
+      )
+    for: 10m
+    keep_firing_for: 2m
+    labels:
+      severity: warning
+    annotations:
+      summary: The disk alerts of an etcd cluster have no data.
+      description: >-
+        Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire.
+        Do now: Check that Prometheus scrapes every member (job kv-members) and keeps both histograms.
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskMetricsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskMetricsMissing{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdProbeBucketsMissing
     expr: |-
@@ -178,9 +203,9 @@ groups:
       summary: etcd leader is sending heartbeats late.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdHeartbeatsLate" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdHeartbeatsLate" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -201,9 +226,9 @@ groups:
       summary: etcd peer round-trip time is high.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold 150ms).
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdWatchersSlow
@@ -257,9 +282,9 @@ groups:
       summary: etcd leader is failing to send a snapshot.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSnapshotSendFailing" | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSnapshotSendFailing" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
@@ -356,8 +381,8 @@ groups:
       summary: etcd database is highly fragmented.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): only {{ $value | humanizePercentage }} of the database file is in use.
-        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDatabaseFragmented" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDatabaseFragmented" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'

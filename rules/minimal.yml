@@ -6,7 +6,7 @@
 #   - the exporter's diagnosis, first step and links in each alert
 #   - a comparison between several exporters, so that one that is cut off from etcd does not page
 #   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and slow writes
-#   - alerts for a missing leader, no remaining failure tolerance, a stale or misconfigured exporter, and missing histogram buckets
+#   - alerts for a missing leader, no remaining failure tolerance, and a stale or misconfigured exporter
 #   - EtcdProbeWatchdog for a dead man's switch, and alerts that keep firing while the exporter restarts
 groups:
   # These rules use etcd's own metrics, so Prometheus must scrape the members too.
@@ -25,7 +25,8 @@ groups:
           summary: etcd member WAL fsync latency is high.
           description: >-
             Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
-            Do now: Reduce other I/O on its disk.
+            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
+            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # One hiccup stays in a 5m range for 5m, so the slowest fsyncs of the last 90s must be slow too.
@@ -41,7 +42,8 @@ groups:
           summary: etcd member WAL fsync latency is very high.
           description: >-
             Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
-            Do now: Reduce other I/O on its disk.
+            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
+            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # The same warning for backend commits.
@@ -56,7 +58,8 @@ groups:
           summary: etcd member backend commit latency is high.
           description: >-
             Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
-            Do now: Reduce other I/O on its disk.
+            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
+            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # The same page for backend commits.
@@ -71,7 +74,8 @@ groups:
           summary: etcd member backend commit latency is very high.
           description: >-
             Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
-            Do now: Reduce other I/O on its disk.
+            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
+            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.
@@ -90,6 +94,28 @@ groups:
             Member {{ $labels.instance }} has completed no WAL fsync for 2 minutes.
             Do now: Check the disk and the kernel log of its node, and run etcd-probe-exporter check.
           runbook_url: etcd-probe-exporter runbook EtcdDiskStalled
+
+      # The rules above have no data: fewer members have both histograms than respond to reads. Delete this rule if you cannot scrape etcd.
+      # The last operand finds a site's own etcd job, whose labels match no cluster.
+      - alert: EtcdDiskMetricsMissing
+        expr: |
+          max by (etcd_cluster) (count by (etcd_cluster, instance) (group by (etcd_cluster, instance, member_id) (
+            etcd_probe_member_info and on (etcd_cluster, etcd_endpoint, instance) etcd_probe_success{operation="get"} == 1
+          ))) > (
+            count by (etcd_cluster) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket)
+              or 0 * group by (etcd_cluster) (etcd_probe_member_info)
+          ) unless on () (
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket
+              unless on (etcd_cluster) etcd_probe_endpoint_configured
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The disk alerts of an etcd cluster have no data.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram.
+            Do now: Check that Prometheus scrapes every member (job kv-members) and keeps both histograms.
+          runbook_url: etcd-probe-exporter runbook EtcdDiskMetricsMissing
 
   # These rules use the exporter's probes.
   - name: etcd-minimal-probes

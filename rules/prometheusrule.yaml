@@ -739,9 +739,9 @@ spec:
         summary: etcd cluster cannot tolerate another member failure.
         description: >-
           Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for 5 minutes.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdSplitBrain
@@ -755,9 +755,9 @@ spec:
         summary: etcd cluster may have a split brain.
         description: >-
           Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSplitBrain" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSplitBrain{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdStaleLeader
@@ -778,9 +778,9 @@ spec:
         summary: etcd member is a stale leader.
         description: >-
           Cluster {{ $labels.etcd_cluster }}: {{ or $labels.etcd_member $labels.etcd_endpoint "a member" }} still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdStaleLeader" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdStaleLeader" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdStaleLeader{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
@@ -802,9 +802,9 @@ spec:
         summary: etcd cluster has frequent leader changes.
         description: >-
           Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections in the last 15 minutes.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFrequentLeaderChanges" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFrequentLeaderChanges" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFrequentLeaderChanges{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdTermDivergence
@@ -818,9 +818,9 @@ spec:
         summary: etcd members are at different raft terms.
         description: >-
           Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for 2 minutes (currently by {{ $value }}).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdTermDivergence" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdTermDivergence" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdTermDivergence{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdMemberListMismatch
@@ -849,9 +849,9 @@ spec:
         summary: etcd members are running different versions.
         description: >-
           Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for 1 hour.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdVersionsDiffer" | query }}{{ .Labels.first_step }}{{ else }}Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdVersionsDiffer" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdVersionsDiffer{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - name: etcd-probe-endpoint
@@ -912,9 +912,9 @@ spec:
         summary: etcd endpoint is unavailable.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}) has been unavailable or flapping for 5 minutes.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdEndpointDown" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdEndpointDown" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdEndpointDown{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdLeaseFailing
@@ -928,9 +928,9 @@ spec:
         summary: etcd lease expired early or failed to expire.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): a probe lease expired before its TTL or failed to expire.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLeaseFailing" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLeaseFailing{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdLargePacketsLost
@@ -944,9 +944,9 @@ spec:
         summary: Large packets to or from an etcd endpoint are being dropped.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLargePacketsLost" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdLargePacketsLost" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdLargePacketsLost{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Recorded because the alert reads a 9m range of it.
@@ -972,9 +972,9 @@ spec:
         summary: Writes through an etcd endpoint are slow.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes took longer than 100ms, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdProbeSlowWrites" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdProbeSlowWrites" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdProbeSlowWrites{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
@@ -1147,9 +1147,9 @@ spec:
         summary: etcd cluster is burning its write error budget too fast.
         description: >-
           Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last 6 hours (budget 0.1%).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter report --since 6h.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteErrorBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
@@ -1191,9 +1191,9 @@ spec:
         summary: etcd cluster is burning its write latency budget too fast.
         description: >-
           Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdWriteLatencyBudgetBurn" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - name: etcd-probe-upkeep
@@ -1274,9 +1274,9 @@ spec:
         summary: Large range reads are delaying watches on an etcd endpoint.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Configure a separate HTTP listener, as the runbook describes.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWatchStarved" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Configure a separate HTTP listener, as the runbook describes.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWatchStarved" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWatchStarved{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdLearnerLagging
@@ -1410,9 +1410,9 @@ spec:
         summary: etcd member WAL fsync latency is high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 25ms).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
@@ -1441,7 +1441,7 @@ spec:
         summary: etcd member WAL fsync latency is very high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 500ms).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
@@ -1464,9 +1464,9 @@ spec:
         summary: etcd member backend commit latency is high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 25ms).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
@@ -1489,7 +1489,7 @@ spec:
         summary: etcd member backend commit latency is very high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 250ms).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Reduce other I/O on its disk.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Then find the process or limit behind its I/O.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
@@ -1520,6 +1520,31 @@ spec:
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDiskStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+    # Warns if fewer members have the histograms for the alerts above than respond to an exporter's reads. Proxies and kine have no member_info.
+    # The last operand finds a site's own etcd job, whose labels match no cluster. Its members could belong to any of them.
+    - alert: EtcdDiskMetricsMissing
+      expr: |-
+        max by (etcd_cluster) (count by (job, instance, etcd_cluster) (group by (job, instance, etcd_cluster, member_id) (
+          etcd_probe_member_info and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+        ))) > (
+          count by (etcd_cluster) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"})
+            or 0 * group by (etcd_cluster) (etcd_probe_member_info)
+        ) unless on () (
+          etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"}
+            unless on (etcd_cluster) etcd_probe_endpoint_configured
+        )
+      for: 10m
+      keep_firing_for: 2m
+      labels:
+        severity: warning
+      annotations:
+        summary: The disk alerts of an etcd cluster have no data.
+        description: >-
+          Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire.
+          Do now: Check that Prometheus scrapes every member (job kv-members) and keeps both histograms.
+        diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskMetricsMissing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskMetricsMissing{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdProbeBucketsMissing
       expr: |-
@@ -1553,9 +1578,9 @@ spec:
         summary: etcd leader is sending heartbeats late.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdHeartbeatsLate" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdHeartbeatsLate" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -1576,9 +1601,9 @@ spec:
         summary: etcd peer round-trip time is high.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold 150ms).
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdPeerNetworkSlow{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdWatchersSlow
@@ -1632,9 +1657,9 @@ spec:
         summary: etcd leader is failing to send a snapshot.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}) failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSnapshotSendFailing" | query }}{{ .Labels.first_step }}{{ else }}Search the log output of both members for database snapshot.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdSnapshotSendFailing" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdSnapshotSendFailing{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
@@ -1731,8 +1756,8 @@ spec:
         summary: etcd database is highly fragmented.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): only {{ $value | humanizePercentage }} of the database file is in use.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDatabaseFragmented" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
-        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdDatabaseFragmented" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDatabaseFragmented{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'

@@ -8,8 +8,12 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x64' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is slow.",first_step="Step of a.",job="any",instance="a:10379"}', values: '3x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is slow.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '1x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is slow.",alert="EtcdHeartbeatsLate",job="any",instance="a:10379"}', values: '1x64' }
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="other",job="any",instance="b:10379"}', values: '1x64' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="other",diagnosis="m1 is down.",first_step="Step of b.",job="any",instance="b:10379"}', values: '5x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="other",diagnosis="m1 is down.",alert="EtcdTermDivergence",job="any",instance="b:10379"}', values: '1x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="other",diagnosis="m1 is down.",alert="EtcdHeartbeatsLate",job="any",instance="b:10379"}', values: '1x64' }
       - { series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x64' }
       - { series: 'etcd_server_heartbeat_send_failures_total{etcd_cluster="prod",job="etcd",instance="m0:2379"}', values: '0+1x64' }
       - { series: 'etcd_probe_backup_listed{etcd_cluster="prod",pattern="/b/*",job="any",instance="a:10379"}', values: '0x64' }
@@ -51,8 +55,10 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is slow.",first_step="Step of a.",job="any",instance="a:10379"}', values: '2x32' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is slow.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 has a slow disk.",first_step="Step of b.",job="any",instance="b:10379"}', values: '3x32' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 has a slow disk.",alert="EtcdTermDivergence",job="any",instance="b:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="c:10379"}', values: '0x32' }
       - { series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
     alert_rule_test:
@@ -72,8 +78,10 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is unreachable.",first_step="Step of a.",job="any",instance="a:10379"}', values: '5x32' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is unreachable.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="b:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m1 has a slow disk.",first_step="Step of b.",job="any",instance="b:10379"}', values: '3x32' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 has a slow disk.",alert="EtcdTermDivergence",job="any",instance="b:10379"}', values: '1x32' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="get",cluster_id="c1",member_id="m0",working="true",job="any",instance="a:10379"}', values: '0+15x3 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="get",cluster_id="c1",member_id="m0",working="false",job="any",instance="a:10379"}', values: '_x4 55x28' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="m0:2379",operation="get",cluster_id="c1",member_id="m0",working="true",job="any",instance="b:10379"}', values: '0+15x32' }
@@ -95,6 +103,7 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is down.",first_step="Step of a.",job="any",instance="a:10379"}', values: '5x32' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is down.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="get",cluster_id="c1",working="true",job="any",instance="a:10379"}', values: '0+15x3 stale' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="get",cluster_id="c1",working="false",job="any",instance="a:10379"}', values: '_x4 55x28' }
       - { series: 'etcd_probe_target_success_timestamp_seconds{etcd_cluster="prod",operation="get",cluster_id="c1",working="true",job="any",instance="b:10379"}', values: '0+15x32' }
@@ -118,8 +127,11 @@ tests:
       - { series: 'up{job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 hangs.",first_step="Stop m0, now.",job="any",instance="a:10379"}', values: '_x8 5' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 hangs.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '_x8 1' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is frozen.",first_step="Restart m0, now.",job="any",instance="a:10379"}', values: '_x9 4' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is frozen.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '_x9 1' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="No quorum.",first_step="Read, then start.",job="any",instance="a:10379"}', values: '_x10 3x3' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="No quorum.",alert="EtcdTermDivergence",job="any",instance="a:10379"}', values: '_x10 1x3' }
       - { series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x32' }
     alert_rule_test:
       - eval_time: 3m
@@ -155,6 +167,7 @@ tests:
     input_series:
       - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x64' }
       - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m0 is slow.",first_step="Step of a.",job="any",instance="a:10379"}', values: '3x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m0 is slow.",alert="EtcdHeartbeatsLate",job="any",instance="a:10379"}', values: '1x64' }
       - { series: 'etcd_server_heartbeat_send_failures_total{job="etcd",instance="m0:2379"}', values: '0+1x64' }
     alert_rule_test:
       - eval_time: 15m
@@ -186,3 +199,23 @@ tests:
       - expr: 'group by (first_step) (etcd:diagnosis:info > 0)'
         eval_time: 3m
         exp_samples: []
+  - name: 'A warning keeps its own step if the diagnosis is about another member or another problem'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_incident_open{etcd_cluster="prod",job="any",instance="a:10379"}', values: '1x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_rank{etcd_cluster="prod",diagnosis="m1 is slow.",first_step="Step for m1.",job="any",instance="a:10379"}', values: '3x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 is slow.",alert="EtcdHeartbeatsLate",subject="m1",job="any",instance="a:10379"}', values: '1x64' }
+      - { series: 'etcd_probe_cluster_diagnosis_explains{etcd_cluster="prod",diagnosis="m1 is slow.",alert="EtcdProbeSlowWrites",subject="m0",job="any",instance="a:10379"}', values: '1x64' }
+      - { series: 'etcd_server_heartbeat_send_failures_total{etcd_cluster="prod",etcd_member="m0",job="etcd",instance="m0:2379"}', values: '0+1x64' }
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: EtcdHeartbeatsLate
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'm0:2379', node: m0 }
+            exp_annotations:
+              summary: "etcd leader is sending heartbeats late."
+              description: "Member m0 (prod) sent 60 heartbeats late in the last 15 minutes. Do now: Run etcd-probe-exporter check."
+              diagnosis: "m1 is slow."
+              first_step: ""
+              runbook_url: "http://a:10379/runbooks/EtcdHeartbeatsLate?cluster=prod"
+              dashboard_url: "http://a:10379/"

@@ -69,7 +69,8 @@ internal static class AlertCatalog
     public static readonly Alert ProbeInternalError = Get("EtcdProbeInternalError");
     public static readonly Alert ConfigRefused = Get("EtcdProbeConfigRefused");
 
-    public static readonly IReadOnlyList<Alert> DiskLatencyAlerts = [WalFsyncSlowTicket, BackendCommitSlowTicket];
+    // A leader sends no heartbeat while it waits for an fsync.
+    public static readonly IReadOnlyList<Alert> DiskLatencyAlerts = [WalFsyncSlowTicket, BackendCommitSlowTicket, HeartbeatsLate];
     public static readonly IReadOnlyList<Alert> DiskAlerts = [DiskStalled, .. DiskLatencyAlerts];
     public static readonly IReadOnlyList<Alert> BudgetAlerts =
         [Get("EtcdWriteErrorBudgetBurn", "page"), Get("EtcdWriteLatencyBudgetBurn", "page")];

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Diagnostics.Causes;
 namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
-/// Finds the alerts that a diagnosis explains. They give the step of the diagnosis, and every other critical alert keeps its own. For
+/// Finds the alerts that a diagnosis explains. They give the step of the diagnosis, and every other alert keeps its own. For
 /// example, a defragmentation does not explain why a member has stopped writing its WAL.
 /// </summary>
 internal static class ExplainedAlerts
@@ -31,9 +31,11 @@ internal static class ExplainedAlerts
 
     private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)
     {
-        if ((finding.CausedBy ?? finding).Cause?.Name == problem.Cause!.Name)
+        var root = finding.CausedBy ?? finding;
+        if (root.Cause?.Name == problem.Cause!.Name)
         {
-            return true;
+            // A step names one member, so another member with the same cause keeps its own.
+            return root.Endpoint is null || problem.Endpoint is null || root.Endpoint == problem.Endpoint;
         }
 
         // While the cluster commits nothing, requests fail on its healthy members too.

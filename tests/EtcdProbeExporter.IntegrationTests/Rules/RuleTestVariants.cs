@@ -12,7 +12,10 @@ internal static partial class RuleTestVariants
 
     /// <summary>Alerts that fire because a series is missing.</summary>
     private static readonly HashSet<string> AbsenceAlerts =
-        ["EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeBucketsMissing", "EtcdProbeShardMissing", "EtcdClusterNotMonitored"];
+    [
+        "EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeBucketsMissing", "EtcdProbeShardMissing", "EtcdClusterNotMonitored",
+        "EtcdDiskMetricsMissing",
+    ];
 
     /// <summary>Alerts that still fire, or fire sooner, when the given metric is missing or not set.</summary>
     private static readonly HashSet<(string Alert, string Metric)> AlertsAffectedByMissingMetric =

@@ -61,7 +61,7 @@ public sealed class RulesTests
     /// <summary>These four always follow from another fault. The others can be unrelated to the problem that ranks first.</summary>
     [Fact]
     public void Only_pages_for_a_cluster_outage_take_the_diagnosed_step_without_an_explanation() => RuleFiles.Alerts
-        .Where(alert => alert.Labels["severity"] == "critical" && alert.Annotations.TryGetValue("first_step", out var step)
+        .Where(alert => alert.Annotations.TryGetValue("first_step", out var step)
             && !step.Contains("etcd_probe_cluster_diagnosis_explains", StringComparison.Ordinal))
         .Select(alert => alert.Alert).Should()
         .BeEquivalentTo("EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdNoLeader");

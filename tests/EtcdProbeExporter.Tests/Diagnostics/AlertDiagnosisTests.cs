@@ -38,6 +38,9 @@ public sealed class AlertDiagnosisTests
     [InlineData("very-slow-disks", "EtcdWriteLatencyBudgetBurn", "", true)]
     [InlineData("leader-starved-of-cpu", "EtcdWalFsyncSlow", "m0", true)]
     [InlineData("two-members-killed", "EtcdWriteErrorBudgetBurn", "", true)]
+    [InlineData("leader-starved-of-cpu", "EtcdHeartbeatsLate", "m0", true)]
+    [InlineData("two-members-killed", "EtcdEndpointDown", "m0", true)]
+    [InlineData("two-members-killed", "EtcdEndpointDown", "m2", false)]
     [InlineData("two-members-killed", "EtcdWalFsyncSlow", "m1", false)]
     [InlineData("two-members-killed", "EtcdAlarmNoSpace", "", false)]
     public void Diagnosis_explains_only_the_alerts_that_follow_from_it(string scenario, string alert, string member, bool isExplained) =>

@@ -478,7 +478,7 @@ groups:
           summary: etcd cluster cannot tolerate another member failure.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for ${for}.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Repair the unavailable member, or add a removed one again. Do not restart or upgrade any other member until it is back."
@@ -493,7 +493,7 @@ groups:
           summary: etcd cluster may have a split brain.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdStaleLeader
         expr: |-
@@ -513,7 +513,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ or $labels.etcd_member $labels.etcd_endpoint "a member" }} still claims to be
             the leader after losing leadership. It cannot commit, so this is not a split brain.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Read the log output of the member that still claims leadership, and check its disk (iostat -x, dmesg) and CPU. It cannot commit writes."
@@ -535,7 +535,7 @@ groups:
           summary: etcd cluster has frequent leader changes.
           description: >-
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections in the last 15 minutes.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           repeated_elections: "Check the peer network (port 2380) for latency spikes and packet loss. Then check that --election-timeout is at least ten times the highest peer RTT."
@@ -550,7 +550,7 @@ groups:
           summary: etcd members are at different raft terms.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for ${for} (currently by {{ $value }}).
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
@@ -586,7 +586,7 @@ groups:
           summary: etcd members are running different versions.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for ${for}.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade to the fixed patch release or later, one member at a time, as the runbook describes."
@@ -646,7 +646,7 @@ groups:
           summary: etcd endpoint is unavailable.
           description: >-
             ${endpoint} has been unavailable or flapping for ${for}.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
@@ -701,7 +701,7 @@ groups:
           summary: etcd lease expired early or failed to expire.
           description: >-
             ${endpoint}: a probe lease expired before its TTL or failed to expire.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       - alert: EtcdLargePacketsLost
         expr: |-
@@ -713,7 +713,7 @@ groups:
           summary: Large packets to or from an etcd endpoint are being dropped.
           description: >-
             ${endpoint}: requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
-            Do now: ${diagnosed_step_or}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
+            Do now: ${member_step_or}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
@@ -740,7 +740,7 @@ groups:
           description: >-
             ${endpoint}: {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes took longer than
             ${EtcdProbeSlowWrites.slow}, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           slow_no_more: "Wait. Writes through {endpoint} are completing in time again. If they slow down again, run etcd-probe-exporter report."
@@ -921,7 +921,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last 6 hours
             (budget ${EtcdWriteErrorBudgetBurn.allowed}).
-            Do now: ${diagnosed_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
+            Do now: ${explained_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
       # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
@@ -942,7 +942,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last hour took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
-            Do now: ${explained_step_or}Run etcd-probe-exporter check.{{ end }}
+            Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
@@ -963,7 +963,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took longer than
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
   - name: etcd-probe-upkeep
     rules:
@@ -1041,7 +1041,7 @@ groups:
           summary: Large range reads are delaying watches on an etcd endpoint.
           description: >-
             ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
-            Do now: ${diagnosed_step_or}Configure a separate HTTP listener, as the runbook describes.{{ end }}
+            Do now: ${member_step_or}Configure a separate HTTP listener, as the runbook describes.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Configure a separate HTTP listener (listen-client-http-urls) as the runbook describes, one member at a time, starting on {node}. /health and /metrics move to that listener."

@@ -30,10 +30,10 @@ groups:
           summary: etcd member WAL fsync latency is high.
           description: >-
             ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.ticket}).
-            Do now: ${diagnosed_step_or}Reduce other I/O on its disk.{{ end }}
+            Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
+          otherwise: "If member {member} is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Reduce other I/O on the disk of node {node}."
       ## The range is a literal [1m30s], because it must not grow with scrape_interval. That range may hold only one stall, so its quantile is higher.
       # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
       # for 5m, so one of these must hold too:
@@ -61,7 +61,7 @@ groups:
           summary: etcd member WAL fsync latency is very high.
           description: >-
             ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
-            Do now: ${member_step_or}Reduce other I/O on its disk.{{ end }}
+            Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
       - alert: EtcdBackendCommitSlow
@@ -81,10 +81,10 @@ groups:
           summary: etcd member backend commit latency is high.
           description: >-
             ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.ticket}).
-            Do now: ${diagnosed_step_or}Reduce other I/O on its disk.{{ end }}
+            Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "Reduce other I/O on the disk of node {node}. If member {member} is the leader and another member has a healthy disk, transfer leadership (etcdctl move-leader)."
+          otherwise: "If member {member} is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Reduce other I/O on the disk of node {node}."
       # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
       # does not apply, because a quiet member may have nothing to commit.
       - alert: EtcdBackendCommitSlow
@@ -105,7 +105,7 @@ groups:
           summary: etcd member backend commit latency is very high.
           description: >-
             ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
-            Do now: ${member_step_or}Reduce other I/O on its disk.{{ end }}
+            Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
       # fsync adds no sample to the histogram, so the latency alerts cannot see it.
@@ -131,6 +131,30 @@ groups:
             ${member} has completed no WAL fsync for ${range_2m} while the cluster keeps committing. A disk write is likely blocked.
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+      # Warns if fewer members have the histograms for the alerts above than respond to an exporter's reads. Proxies and kine have no member_info.
+      # The last operand finds a site's own etcd job, whose labels match no cluster. Its members could belong to any of them.
+      - alert: EtcdDiskMetricsMissing
+        expr: |-
+          max by (${cluster_labels}) (count by (${exporter_labels}) (group by (${exporter_labels, member_id}) (
+            etcd_probe_member_info{${probe_selector}} and on (${series_labels}) etcd_probe_success{${probe_selector},operation="get"} == 1
+          ))) > (
+            count by (${cluster_labels}) (${disk_histograms})
+              or 0 * group by (${cluster_labels}) (etcd_probe_member_info{${probe_selector}})
+          ) unless on () (
+            ${disk_histograms}
+              unless on (${cluster_labels}) etcd_probe_endpoint_configured
+          )
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk alerts of an etcd cluster have no data.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire.
+            Do now: ${do_now}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Check that Prometheus scrapes every member (job kv-members) and keeps both histograms."
       ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
       - alert: EtcdProbeBucketsMissing
         role: etcd
@@ -163,7 +187,7 @@ groups:
           summary: etcd leader is sending heartbeats late.
           description: >-
             ${member} sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
-            Do now: ${diagnosed_step_or_check}
+            Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
@@ -184,7 +208,7 @@ groups:
           summary: etcd peer round-trip time is high.
           description: >-
             ${member}: p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold ${EtcdPeerNetworkSlow.ticket}).
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           slow_peer_link: "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. Do not restart member {member}."
@@ -238,7 +262,7 @@ groups:
           summary: etcd leader is failing to send a snapshot.
           description: >-
             ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
-            Do now: ${diagnosed_step_or}Search the log output of both members for database snapshot.{{ end }}
+            Do now: ${explained_step_or}Search the log output of both members for database snapshot.{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
@@ -329,7 +353,7 @@ groups:
           summary: etcd database is highly fragmented.
           description: >-
             ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
-            Do now: ${diagnosed_step_or_default}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Defragment member {member} during low traffic, while all other members are healthy. Defragmentation blocks its requests."

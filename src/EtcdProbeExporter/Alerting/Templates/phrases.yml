@@ -13,7 +13,7 @@
 #   ${do_now}                     the default among the alert's first_steps
 #
 # A description must not advise stopping or restarting a member, because a static text cannot know whether the cluster would keep quorum. Use
-# ${diagnosed_step_or_check} for such alerts.
+# ${member_step_or_check} or ${explained_step_or_check} for such alerts.
 
 # The labels that identify one exporter's series for a cluster and for an endpoint, and the labels that identify an endpoint alert. Two exporters
 # that probe one endpoint produce one alert. Three sidecars that each probe 127.0.0.1 produce three.
@@ -53,6 +53,16 @@ disk_bounds: [0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.5
 peer_bounds: [0.0016, 0.0032, 0.0064, 0.0128, 0.0256, 0.0512, 0.1024, 0.2048, 0.4096, 0.8192, 1.6384, 3.2768]
 disk_probe_bounds: [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]
 
+# One series for each member that has both of etcd's disk histograms.
+disk_histograms: >-
+  etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"} and
+  etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}
+
+# The step for a slow disk without a diagnosis, in the order of the runbook EtcdWalFsyncSlow.
+slow_disk_step: >-
+  If it is the leader and another voter's disk is several times faster, transfer leadership.
+  Move its clients to faster members, if any. Then find the process or limit behind its I/O.
+
 # The subject of a description about an endpoint.
 endpoint: >-
   {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }})
@@ -86,15 +96,16 @@ with_member_explanation: >-
 diagnosis: '${with_diagnosis}{{ .Labels.diagnosis }}{{ end }}'
 
 # The step at the end of a description, followed by the alert's own step and {{ end }}. The first_step annotation is the same without the
-# alert's own step. Warnings take any diagnosed step, so that they cannot conflict with a page, and so do the alerts for an outage of the whole
-# cluster, which always follows from another fault. Every other critical alert keeps its own step unless the diagnosis explains it.
+# alert's own step. The alerts for an outage of the whole cluster take any diagnosed step, because such an outage always follows from
+# another fault. Every other alert keeps its own step unless the diagnosis explains it.
 diagnosed_step_or: '${with_diagnosis}{{ .Labels.first_step }}{{ else }}'
 explained_step_or: '${with_explanation}{{ .Labels.first_step }}{{ else }}'
 member_step_or: '${with_member_explanation}{{ .Labels.first_step }}{{ else }}'
-diagnosed_step_or_default: '${diagnosed_step_or}${do_now}{{ end }}'
 explained_step_or_default: '${explained_step_or}${do_now}{{ end }}'
 member_step_or_default: '${member_step_or}${do_now}{{ end }}'
 diagnosed_step_or_check: '${diagnosed_step_or}Run etcd-probe-exporter check.{{ end }}'
+explained_step_or_check: '${explained_step_or}Run etcd-probe-exporter check.{{ end }}'
+member_step_or_check: '${member_step_or}Run etcd-probe-exporter check.{{ end }}'
 
 # Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster.
 # Without one, runbook_url is the command that prints the runbook, and dashboard_url is a Grafana path.
