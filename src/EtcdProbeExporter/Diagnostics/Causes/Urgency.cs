@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-/// <summary>The order in which the <see cref="Ranking"/> addresses problems, within and after the critical faults, most urgent first.</summary>
+/// <summary>The kinds of problems, most urgent first. The <see cref="Ranking"/> also moves critical faults ahead.</summary>
 internal enum Urgency
 {
     /// <summary>Other steps could destroy the only copy of the data.</summary>

@@ -93,9 +93,9 @@ internal static class FaultRows
         Degraded("large-objects-on-capped-volumes", "slow_disk m.", by: 20, HasIncident("slow_disk m."),
             ShowsChange(@"^bytes from clients .* MB/s \(all members", by: 25), NamesInStep("client that writes.*disk", by: 25)),
 
-        // The follower's commits are slow enough to page, and the leader's lack of CPU is a warning.
-        new("throttled-leader-and-slow-follower-disk", Advises("slow_disk m1", by: 20), HasFinding("cpu_starvation m0", by: 40),
-            HasIncident("slow_disk m1"), ShowsChange(@"late heartbeats .* \(m0\)", by: 40))
+        // The follower's commits become slow enough to page, and the leader's lack of CPU is a warning.
+        new("throttled-leader-and-slow-follower-disk", Advises("slow_disk m1", by: 40), HasFinding("cpu_starvation m0", by: 40),
+            HasFinding("slow_disk m1", by: 20), HasIncident("slow_disk m1"), ShowsChange(@"late heartbeats .* \(m0\)", by: 40))
         {
             Degradation = "cpu_starvation m0|slow_disk m1",
         },
