@@ -21,7 +21,7 @@ using Microsoft.AspNetCore.Connections;
 namespace EtcdProbeExporter.Tests.Web;
 
 /// <summary>Tests the HTTP server with a web configuration file, over real sockets.</summary>
-public sealed class SecuredWebTests : IAsyncLifetime
+public sealed class SecuredWebTests : IAsyncLifetime, IDisposable
 {
     private const string Hash = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"; // The crypt(3) hash of "secret".
     private const string Tls = "tls_server_config: { cert_file: server.pem, key_file: server-key.pem";
@@ -335,7 +335,11 @@ public sealed class SecuredWebTests : IAsyncLifetime
         {
             await _server.DisposeAsync();
         }
+    }
 
+    public void Dispose()
+    {
+        _log.Dispose();
         _certificates.Dispose();
     }
 
