@@ -26,7 +26,7 @@ groups:
           description: >-
             Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
             Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
+            Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # One hiccup stays in a 5m range for 5m, so the slowest fsyncs of the last 90s must be slow too.
@@ -43,7 +43,7 @@ groups:
           description: >-
             Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
             Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
+            Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # The same warning for backend commits.
@@ -59,7 +59,7 @@ groups:
           description: >-
             Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
             Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
+            Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # The same page for backend commits.
@@ -75,7 +75,7 @@ groups:
           description: >-
             Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
             Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Then find the process or limit behind its I/O.
+            Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.

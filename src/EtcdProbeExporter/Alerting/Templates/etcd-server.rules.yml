@@ -33,7 +33,7 @@ groups:
             Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "If member {member} is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Reduce other I/O on the disk of node {node}."
+          otherwise: "Reduce the load on member {member}. If it is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Then find the process or the limit that slows the disk of node {node}."
       ## The range is a literal [1m30s], because it must not grow with scrape_interval. That range may hold only one stall, so its quantile is higher.
       # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
       # for 5m, so one of these must hold too:
@@ -84,7 +84,7 @@ groups:
             Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "If member {member} is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Reduce other I/O on the disk of node {node}."
+          otherwise: "Reduce the load on member {member}. If it is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Then find the process or the limit that slows the disk of node {node}."
       # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
       # does not apply, because a quiet member may have nothing to commit.
       - alert: EtcdBackendCommitSlow
@@ -142,7 +142,7 @@ groups:
               or 0 * group by (${cluster_labels}) (etcd_probe_member_info{${probe_selector}})
           ) unless on () (
             ${disk_histograms}
-              unless on (${cluster_labels}) etcd_probe_endpoint_configured
+              unless on (${cluster_labels}) etcd_probe_endpoint_configured{${probe_selector}}
           )
         for: 10m
         labels:

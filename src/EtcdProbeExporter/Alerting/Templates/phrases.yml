@@ -61,7 +61,7 @@ disk_histograms: >-
 # The step for a slow disk without a diagnosis, in the order of the runbook EtcdWalFsyncSlow.
 slow_disk_step: >-
   If it is the leader and another voter's disk is several times faster, transfer leadership.
-  Move its clients to faster members, if any. Then find the process or limit behind its I/O.
+  Move its clients to faster members, if any. Reduce other I/O on its disk.
 
 # The subject of a description about an endpoint.
 endpoint: >-
