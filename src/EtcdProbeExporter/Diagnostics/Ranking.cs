@@ -78,17 +78,15 @@ internal static class Ranking
             return false;
         }
 
-        // A slow follower delays every write only while the quorum lacks another member.
-        var leader = state.View.Leader?.Endpoint;
+        // While the quorum lacks another member, every write waits for the slow one, even after a leadership transfer.
         if (critical.IsDegradation)
         {
-            return critical.Endpoint != leader
-                && state.View.FailureTolerance == 0
+            return state.View.FailureTolerance == 0
                 && state.FindEndpoint(finding.Endpoint) is { IsResponding: false } or { State: EndpointState.NoLeader };
         }
 
         // Requests that were sent before an election still wait for the previous leader.
-        var isOnLeader = finding.Endpoint == leader || finding.Endpoint == state.PreviousLeader?.Endpoint;
+        var isOnLeader = finding.Endpoint == state.View.Leader?.Endpoint || finding.Endpoint == state.PreviousLeader?.Endpoint;
         return finding.Endpoint == critical.Endpoint || (isOnLeader && critical.Cause!.Symptom == SymptomKind.Failure);
     }
 

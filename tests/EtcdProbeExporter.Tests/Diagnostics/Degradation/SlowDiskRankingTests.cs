@@ -47,7 +47,7 @@ public sealed class SlowDiskRankingTests
     }
 
     [Fact]
-    public void Rollback_behind_a_critical_disk_still_holds_back_the_start_of_a_member()
+    public void Rollback_during_a_critical_disk_still_holds_back_the_start_of_a_member()
     {
         RollBack();
 
@@ -56,8 +56,8 @@ public sealed class SlowDiskRankingTests
     }
 
     [Fact]
-    public void Critical_disk_of_the_leader_precedes_a_member_that_is_down() =>
-        _cluster.Run(30, SlowDisk, new(2), Down)[^1].FirstStep!.Member.Should().Be("m1");
+    public void Member_that_is_down_comes_first_if_the_quorum_would_need_the_slow_leader_after_a_transfer() =>
+        _cluster.Run(30, SlowDisk, new(2), Down)[^1].FirstStep!.Member.Should().Be("m3");
 
     [Fact]
     public void Member_that_is_down_comes_first_if_the_quorum_therefore_waits_for_a_slow_follower() =>
