@@ -75,6 +75,10 @@ internal static class AlertCatalog
     public static readonly IReadOnlyList<Alert> BudgetAlerts =
         [Get("EtcdWriteErrorBudgetBurn", "page"), Get("EtcdWriteLatencyBudgetBurn", "page")];
 
+    /// <summary>The warnings whose own steps move clients, or restart or defragment a member.</summary>
+    public static readonly IReadOnlyList<Alert> DisruptiveWarnings =
+        [WalFsyncSlowTicket, BackendCommitSlowTicket, DatabaseFragmented, VersionsDiffer, WatchStarved];
+
     /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
 

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -24,9 +25,16 @@ internal static class ExplainedAlerts
             from finding in diagnosis.Findings
             where finding.Cause is not null && Explains(problem, finding, diagnosis)
             from alert in GetAlerts(finding)
-            from subject in GetSubjects(finding, diagnosis)
+            from subject in GetSubjects(GetEndpoints(finding, diagnosis), diagnosis)
             select (alert.Name, subject);
-        return explained.Distinct();
+
+        // Protecting the data comes first. During a split brain, the fastest member can be on the other side.
+        var heldBack =
+            from alert in AlertCatalog.DisruptiveWarnings
+            where problem.IsAboutData
+            from subject in GetSubjects(diagnosis.State.Endpoints, diagnosis)
+            select (alert.Name, subject);
+        return explained.Union(heldBack);
     }
 
     private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)
@@ -52,8 +60,10 @@ internal static class ExplainedAlerts
     ];
 
     /// <summary>A finding about the whole cluster applies to each of its members.</summary>
-    private static IEnumerable<string> GetSubjects(Finding finding, Diagnosis diagnosis) => diagnosis.State.Endpoints
-        .Where(e => finding.Endpoint is null || finding.Endpoint == e.Label || finding.DegradedEndpoints.Contains(e.Label))
+    private static IEnumerable<EndpointHealth> GetEndpoints(Finding finding, Diagnosis diagnosis) => diagnosis.State.Endpoints
+        .Where(e => finding.Endpoint is null || finding.Endpoint == e.Label || finding.DegradedEndpoints.Contains(e.Label));
+
+    private static IEnumerable<string> GetSubjects(IEnumerable<EndpointHealth> endpoints, Diagnosis diagnosis) => endpoints
         .SelectMany(e => (string[])[e.Label, diagnosis.State.View.FindMember(e.Probes)?.Name ?? ""])
         .Append("");
 }

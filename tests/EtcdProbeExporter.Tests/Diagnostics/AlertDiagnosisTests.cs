@@ -48,6 +48,16 @@ public sealed class AlertDiagnosisTests
             .Select(evaluation => ExplainedAlerts.Find(evaluation.Diagnosis).Contains((alert, member)))
             .Distinct().Should().Equal(isExplained);
 
+    [Fact]
+    public void Evidence_about_data_replaces_the_steps_that_move_clients_or_defragment()
+    {
+        var diagnosis = new Replay(InputRecording.Load("corrupted-key"), scrapeInterval: null).Evaluations
+            .Select(evaluation => evaluation.Diagnosis).First(candidate => candidate.Problem is { IsAboutData: true });
+
+        ExplainedAlerts.Find(diagnosis).Should().Contain(Members.Select(member => ("EtcdWalFsyncSlow", member)))
+            .And.Contain(("EtcdDatabaseFragmented", "m0")).And.NotContain(("EtcdDiskStalled", "m0"));
+    }
+
     [Theory]
     [InlineData("compaction")]
     [InlineData("many-clients")]
