@@ -60,7 +60,7 @@ public sealed class SlowDiskTests
     }
 
     [EtcdFact("strace")]
-    public async Task Slow_leader_is_relieved_by_a_transfer_and_then_by_moving_its_clients()
+    public async Task Step_for_a_slow_leader_is_a_transfer_and_then_moving_its_clients()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "5s");
