@@ -80,6 +80,7 @@ public sealed class DemoTests : IDisposable
             ["EXPORTER_PROGRAM"] = string.Join(' ', ExporterProcess.Command),
             ["TMPDIR"] = _directory.FullName,
             ["PATH"] = $"{_directory.FullName}:{Tools.SearchPath}",
+            ["DOTNET_EnableDiagnostics"] = "1", // As for a user. eng/test.sh turns off the sockets that this creates in TMPDIR.
             ["ETCD_NAME"] = "production", // etcd exits if a variable conflicts with a flag.
         };
         return RunningProcess.Start(Path.Combine(Repository.Root, "eng/demo.sh"), arguments, environment);
