@@ -58,7 +58,7 @@ internal static class ExporterMetrics
             e => e.ThrottledDuration?.TotalSeconds)
         .Gauge(
             "etcd_probe_exporter_load_ratio",
-            "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on the available CPUs. "
+            "Probe load of the configured and discovered endpoints, as a fraction of the exporter's estimated capacity on the available CPUs. "
                 + "Above 1, probes start late and can time out even though etcd is healthy.",
             e => e.LoadRatio)
         .Gauge(

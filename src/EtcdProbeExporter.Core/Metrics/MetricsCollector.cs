@@ -86,7 +86,7 @@ internal sealed class MetricsCollector
     /// <summary>Records the scheduler lag if the event is the start of a probe.</summary>
     public void RecordSchedulerLag(ProbeEvent probeEvent) => _schedulerLag.Record(probeEvent);
 
-    /// <summary>Records <see cref="ExporterState.LoadRatio"/> for the configuration in effect.</summary>
+    /// <summary>Records <see cref="ExporterState.LoadRatio"/>.</summary>
     public void RecordLoadRatio(double ratio) => Registry.Updates.Post(() => _state = _state with { LoadRatio = ratio });
 
     public void RecordClusterCount(int count) => Registry.Updates.Post(() => _state = _state with { ClusterCount = count });

@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Cli;
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
@@ -11,11 +9,8 @@ namespace EtcdProbeExporter.Hosting;
 /// Owns the monitored clusters. A new configuration restarts only the clusters that changed, so the others keep their connections, counters
 /// and history. The properties can be read from any thread, but calls to the methods must not overlap.
 /// </summary>
-internal sealed partial class ClusterRegistry(
-    ClusterContextFactory contexts, MetricsCollector metrics, IncidentStore incidentStore, CliEnvironment environment,
-    ILoggerFactory loggerFactory)
+internal sealed class ClusterRegistry(ClusterContextFactory contexts, MetricsCollector metrics, IncidentStore incidentStore)
 {
-    private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
     private volatile List<ClusterReporter> _clusters = []; // Copy-on-write.
     private IReadOnlyList<ClusterContext> _prepared = [];
 
@@ -76,11 +71,6 @@ internal sealed partial class ClusterRegistry(
         await Task.WhenAll(previous.Where(old => !updated.Exists(c => c.Context.Name == old.Context.Name)).Select(old => old.StopAsync()));
         incidentStore.RetainClusters([.. updated.Select(c => c.Context.Name)]);
         metrics.RecordClusterCount(updated.Count);
-        metrics.RecordLoadRatio(ProbeLoadEstimator.GetLoadRatio(Configurations, environment.ProcessorCount));
-        if (ProbeLoadEstimator.GetOverloadWarning(Configurations, environment.ProcessorCount) is { } warning)
-        {
-            Log.Overloaded(_logger, warning);
-        }
     }
 
     public Task StopAsync() => Task.WhenAll(_clusters.Select(cluster => cluster.StopAsync()));
@@ -109,15 +99,5 @@ internal sealed partial class ClusterRegistry(
 
             throw;
         }
-    }
-
-    private static partial class Log
-    {
-        public static void Overloaded(ILogger logger, string error) =>
-            Overloaded(logger, objection: error, error);
-
-        // "objection" is the released name of the error field.
-        [LoggerMessage(207, LogLevel.Warning, "probe load exceeds exporter capacity")]
-        private static partial void Overloaded(ILogger logger, string objection, string error);
     }
 }

@@ -40,6 +40,7 @@ internal static class ServiceRegistration
         .AddSingleton<ExporterService>()
         .AddSingleton<IExporterStatus>(provider => provider.GetRequiredService<ExporterService>())
         .AddHostedService(provider => provider.GetRequiredService<ExporterService>())
+        .AddHostedService<ProbeLoadMonitor>()
         .AddHostedService(CreateLivenessMonitor);
 
     public static IServiceCollection AddWeb(this IServiceCollection services, WebConfiguration web)

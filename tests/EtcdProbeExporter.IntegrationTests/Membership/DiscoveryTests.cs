@@ -42,6 +42,17 @@ public sealed class DiscoveryTests
     }
 
     [EtcdFact]
+    public async Task Discovered_members_count_toward_the_load_ratio()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Members[0].Endpoint, "--discover", "--probe.interval", "1s"],
+            new Dictionary<string, string> { ["DOTNET_PROCESSOR_COUNT"] = "1" });
+
+        await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_exporter_load_ratio") == 3.0 / 150, "three endpoints count");
+    }
+
+    [EtcdFact]
     public async Task Without_discovery_unprobed_members_are_counted_and_tolerance_is_unknown()
     {
         await using var etcd = await EtcdCluster.StartAsync();
