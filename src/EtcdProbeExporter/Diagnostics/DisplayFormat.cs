@@ -167,7 +167,7 @@ internal static class DisplayFormat
 
     /// <summary>Formats the endpoint with the name of its member, if known: <c>10.0.0.1:2379 (m1)</c>.</summary>
     public static string FormatEndpoint(EndpointSnapshot endpoint, ClusterView view) =>
-        GetMemberName(endpoint, view) is { Length: > 0 } name ? $"{endpoint.Address.Label} ({name})" : endpoint.Address.Label;
+        GetOwnMemberName(endpoint, view) is { Length: > 0 } name ? $"{endpoint.Address.Label} ({name})" : endpoint.Address.Label;
 
     /// <summary>Returns the name of the member that last responded at the endpoint, or empty if it is unknown.</summary>
     public static string GetMemberName(EndpointSnapshot endpoint, ClusterView view) => view.FindMember(endpoint)?.Name ?? "";
@@ -175,7 +175,7 @@ internal static class DisplayFormat
     /// <summary>Returns the name of the endpoint's member, or empty if it is unknown or another member has the same name.</summary>
     public static string GetUniqueMemberName(EndpointSnapshot endpoint, ClusterView view)
     {
-        var name = GetMemberName(endpoint, view);
+        var name = GetOwnMemberName(endpoint, view);
         return MemberNames.IsShared(name, view.MemberList) ? "" : name;
     }
 
@@ -244,4 +244,8 @@ internal static class DisplayFormat
         var showsEndpoint = leader.Endpoint.Length > 0 && !MemberNames.IsShared(leader.MemberName, view.MemberList);
         return showsEndpoint ? $"leader {name} ({leader.Endpoint})" : $"leader {name}";
     }
+
+    /// <summary>A load balancer has no member of its own. The one that last responded is not the one whose requests failed.</summary>
+    private static string GetOwnMemberName(EndpointSnapshot endpoint, ClusterView view) =>
+        endpoint.Kind == EndpointKind.Gateway ? "" : GetMemberName(endpoint, view);
 }
