@@ -222,7 +222,10 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
             var result = _consistency.Evaluate(view);
             List<ConsistencyViolation> all = [.. _pendingViolations, .. result.Violations];
             _pendingViolations.Clear();
-            return new ConsistencyCheck(result.Restore, result.Violations, all);
+
+            // Separate clusters with the same IDs look like one member that keeps going back. They are a split brain.
+            var restore = _sharedIds.ConfirmedEndpoints.Count == 0 ? result.Restore : null;
+            return new ConsistencyCheck(restore, result.Violations, all);
         }
     }
 

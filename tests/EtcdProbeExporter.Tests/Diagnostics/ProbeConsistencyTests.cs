@@ -46,7 +46,7 @@ public sealed class ProbeConsistencyTests
         Duration = TimeSpan.FromMilliseconds(100),
         Failure = null,
         Detail = "",
-        Response = new ResponseMetadata(TestMembers.ClusterId, 1, revision, 2)
+        Response = new ResponseMetadata(TestMembers.ClusterId, operation == ProbeOperation.Put ? 1UL : 2UL, revision, 2)
         {
             Evidence = new KeyEvidence("k", operation == ProbeOperation.Put ? null : revision),
         },

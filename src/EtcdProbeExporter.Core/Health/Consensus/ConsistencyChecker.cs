@@ -7,9 +7,10 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// Records acknowledged writes and reports later responses that contradict them. A write that timed out may or may not have been applied,
 /// so it is ignored. All checks compare revisions, never values. Several exporters can therefore write the same keys without false
 /// positives, because another writer only increases revisions. This class is not thread-safe.
-/// <para>A suspected violation is held back until the members have been sampled again. If the whole cluster has regressed, it was restored
-/// from a snapshot (see <see cref="RegressionDetector"/>) and all earlier acknowledgments are discarded. The same happens if the cluster ID
-/// changes. Without Status, <see cref="HeaderRegressionDetector"/> recognizes the restore.</para>
+/// <para>A suspected violation is held back until the members have been sampled again. If the whole cluster has regressed (see
+/// <see cref="RegressionDetector"/>), or no other member has the revision that a read missed, the members agree. That is one rollback, and
+/// all earlier acknowledgments are discarded, as they are if the cluster ID changes. Without Status,
+/// <see cref="HeaderRegressionDetector"/> compares the members.</para>
 /// </summary>
 internal sealed class ConsistencyChecker
 {
@@ -34,6 +35,7 @@ internal sealed class ConsistencyChecker
     private AcknowledgedWrites _writes = new();
     private IReadOnlyList<ClusterMember>? _memberList;
     private ulong? _clusterId;
+    private ulong _acknowledgedTerm;
     private int _evaluationsWithoutStatus;
 
     /// <summary>Whether a suspected violation is waiting for an evaluation.</summary>
@@ -50,6 +52,7 @@ internal sealed class ConsistencyChecker
         }
 
         _writes.Add(at, response.Revision);
+        _acknowledgedTerm = Math.Max(_acknowledgedTerm, response.Term);
         if (key is not null)
         {
             if (!_writesByKey.TryGetValue(key, out var writes))
@@ -77,7 +80,8 @@ internal sealed class ConsistencyChecker
         _headerDetector.OnLinearizableRead(response, violation is not null, sentAt, receivedAt);
         if (violation is not null)
         {
-            _pendingViolations.Add(new PendingViolation(violation, receivedAt));
+            var change = new SnapshotRestore(_acknowledgedTerm, response.Term, _writes.GetHighestRevisionAt(sentAt), response.Revision);
+            _pendingViolations.Add(new PendingViolation(violation, receivedAt, response.MemberId, change.IsRollback ? change : null));
         }
     }
 
@@ -104,10 +108,9 @@ internal sealed class ConsistencyChecker
         _evaluationsWithoutStatus = 0;
         _headerDetector.Dismiss(); // Status is better evidence, because it includes the applied index.
         var (restore, violations) = _regressionDetector.Evaluate(view);
-        if (restore is not null)
+        if (restore is not null || _pendingViolations.Exists(pending => IsMissingEverywhere(pending, view)))
         {
-            Reset(view, clusterId);
-            return new ConsistencyResult([], restore);
+            return StartNewHistory(view, clusterId, restore);
         }
 
         return _regressionDetector.IsUndecided
@@ -153,21 +156,14 @@ internal sealed class ConsistencyChecker
 
         if (view.MemberList is { Count: > 0 } members && _headerDetector.AreEarlierMembersGone(members))
         {
-            Reset(view, clusterId);
-            return ConsistencyResult.None;
+            return StartNewHistory(view, clusterId, restore: null);
         }
 
         var (isDecided, regression) = _headerDetector.Evaluate(view.QuorumSize);
-        if (regression is not null)
+        var isMissingEverywhere = isDecided && !_headerDetector.IsOldHistoryContinued && FindRollbackInReads() is not null;
+        if (regression is not null || isMissingEverywhere)
         {
-            Reset(view, clusterId);
-            if (!MayBeLostTail(regression))
-            {
-                return new ConsistencyResult([], regression);
-            }
-
-            var description = $"the revision of the cluster decreased from {regression.RevisionBefore} to {regression.RevisionAfter}";
-            return new ConsistencyResult([new ConsistencyViolation(ViolationKind.RevisionRegression, description)], Restore: null);
+            return StartNewHistory(view, clusterId, regression);
         }
 
         if (!isDecided || _regressionDetector.IsUndecided)
@@ -181,15 +177,32 @@ internal sealed class ConsistencyChecker
         return result;
     }
 
-    // Members that lose the tail of their WAL in a crash elect a leader at a higher term. A restore restarts the term at 1 (etcd
-    // etcdutl/snapshot/v3_snapshot.go, saveWALAndSnap), so it reaches a higher term only in a cluster that has had few elections.
-    private static bool MayBeLostTail(SnapshotRestore regression) =>
-        regression.TermAfter > regression.TermBefore && regression.LostRevisions is { } lost && lost <= regression.RevisionBefore / 2;
+    /// <summary>
+    /// Whether every member has been sampled since a stale read, and none confirms it. This needs no earlier sample of the members, whose
+    /// IDs and permissions can be lost with the data.
+    /// </summary>
+    private static bool IsMissingEverywhere(PendingViolation pending, ClusterView view) =>
+        view.Members.All(sample => sample.SentAt >= pending.DetectedAt && !pending.IsConfirmedBy(sample));
+
+    private SnapshotRestore? FindRollbackInReads() => _pendingViolations.Find(pending => pending.Rollback is not null)?.Rollback;
+
+    /// <param name="restore">What the members' samples show, or null. New writes can pass the old revision before the next sample.</param>
+    private ConsistencyResult StartNewHistory(ClusterView view, ulong clusterId, SnapshotRestore? restore)
+    {
+        if (restore is not { IsRollback: true })
+        {
+            restore = FindRollbackInReads() ?? restore;
+        }
+
+        Reset(view, clusterId);
+        return new ConsistencyResult([], restore);
+    }
 
     private void Reset(ClusterView view, ulong clusterId)
     {
         _clusterId = clusterId;
         _writes = new AcknowledgedWrites();
+        _acknowledgedTerm = 0;
         _writesByKey.Clear();
         _revisionOffsets.Clear();
         _pendingViolations.Clear();
@@ -233,20 +246,30 @@ internal sealed class ConsistencyChecker
     // the gap spans many evaluations.
     private static bool IsApplying(MemberStatus status) => status.RaftIndex > status.RaftAppliedIndex;
 
-    /// <summary>
-    /// Removes and returns the pending violations that are now confirmed, because a member was sampled afterward and the cluster was not
-    /// restored.
-    /// </summary>
+    /// <summary>Removes and returns the pending violations that a sample confirms.</summary>
     private List<ConsistencyViolation> TakeConfirmedViolations(ClusterView view)
     {
-        var confirmed = _pendingViolations.Where(s => view.Members.Any(m => m.SentAt >= s.DetectedAt)).ToList();
+        var confirmed = _pendingViolations.Where(s => view.Members.Any(s.IsConfirmedBy)).ToList();
         confirmed.ForEach(s => _pendingViolations.Remove(s));
         return [.. confirmed.Select(s => s.Violation)];
     }
 
     private bool IsThisCluster(ulong clusterId) => (_clusterId ??= clusterId) == clusterId;
 
-    private sealed record PendingViolation(ConsistencyViolation Violation, Instant DetectedAt);
+    /// <param name="MemberId">The member that served the read.</param>
+    /// <param name="Rollback">What a stale read means if no other member has the missed revision. Null for any other violation.</param>
+    private sealed record PendingViolation(ConsistencyViolation Violation, Instant DetectedAt, ulong MemberId, SnapshotRestore? Rollback)
+    {
+        public bool IsConfirmedBy(StatusSample sample)
+        {
+            if (sample.SentAt < DetectedAt)
+            {
+                return false;
+            }
+
+            return Rollback is null || (sample.Status.MemberId != MemberId && sample.Status.Revision >= Rollback.RevisionBefore);
+        }
+    }
 }
 
 /// <summary>What one evaluation confirmed: consistency violations, or a restore from a snapshot.</summary>

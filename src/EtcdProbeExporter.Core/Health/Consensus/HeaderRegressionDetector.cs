@@ -26,10 +26,12 @@ internal sealed class HeaderRegressionDetector
     private readonly Dictionary<ulong, int> _undecidedReads = [];
     private readonly HashSet<ulong> _earlierMembers = []; // The members that had a baseline before the current suspicion.
     private Instant? _suspectedAt;
-    private bool _isOldHistoryContinued;
 
     /// <summary>Whether a read has contradicted the known history since the last call to <see cref="Dismiss"/>.</summary>
     public bool HasSuspicion => _suspectedAt is not null;
+
+    /// <summary>Whether a later read has agreed with the known history.</summary>
+    public bool IsOldHistoryContinued { get; private set; }
 
     /// <param name="isViolation">True if the read missed an acknowledged write.</param>
     public void OnLinearizableRead(ResponseMetadata header, bool isViolation, Instant sentAt, Instant receivedAt)
@@ -54,7 +56,7 @@ internal sealed class HeaderRegressionDetector
         }
         else if (_suspectedAt is { } suspectedAt && sentAt >= suspectedAt)
         {
-            _isOldHistoryContinued = true;
+            IsOldHistoryContinued = true;
         }
 
         if (!HasSuspicion)
@@ -71,15 +73,14 @@ internal sealed class HeaderRegressionDetector
         _earlierMembers.Count > 0 && !members.Any(member => _earlierMembers.Contains(member.Id));
 
     /// <summary>
-    /// Returns whether the evidence is sufficient, and the terms and revisions if the whole cluster has regressed. If the evidence is
-    /// sufficient and the cluster has not regressed, the violations are real.
+    /// Returns whether the evidence is sufficient, and the terms and revisions if the members have regressed.
     /// </summary>
     /// <param name="quorumSize">The quorum size, or null if no member list is known.</param>
     public (bool IsDecided, SnapshotRestore? Regression) Evaluate(int? quorumSize)
     {
         var required = Math.Min(quorumSize ?? (_baselines.Count / 2) + 1, _baselines.Count);
         var areOthersUnavailable = _baselines.Count <= 1 || _undecidedReads.Values.Any(count => count >= MaxUndecidedReads);
-        if (_regressed.Count > 0 && (_regressed.Count >= required || (areOthersUnavailable && !_isOldHistoryContinued)))
+        if (_regressed.Count > 0 && (_regressed.Count >= required || (areOthersUnavailable && !IsOldHistoryContinued)))
         {
             return (true, new SnapshotRestore(
                 _baselines.Values.Max(s => s.Header.Term),
@@ -88,7 +89,7 @@ internal sealed class HeaderRegressionDetector
                 _regressed.Values.Max(s => s.Header.Revision)));
         }
 
-        return (!HasSuspicion || _isOldHistoryContinued || areOthersUnavailable, null);
+        return (!HasSuspicion || IsOldHistoryContinued || areOthersUnavailable, null);
     }
 
     /// <summary>Ends the current suspicion. The latest read of each member becomes its baseline.</summary>
@@ -103,7 +104,7 @@ internal sealed class HeaderRegressionDetector
         _regressed.Clear();
         _undecidedReads.Clear();
         _suspectedAt = null;
-        _isOldHistoryContinued = false;
+        IsOldHistoryContinued = false;
     }
 
     /// <summary>Discards the history.</summary>

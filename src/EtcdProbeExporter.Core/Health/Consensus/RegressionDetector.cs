@@ -7,10 +7,8 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// Detects members whose term or revision decreases, and distinguishes that from a restore of the whole cluster. A member's applied index
 /// and term never decrease in normal operation.
 /// <list type="bullet">
-/// <item>A member has a <b>different raft log</b>, as after a snapshot restore, if its term decreased, if its applied index decreased by
-/// more than half or by more than the revision explains, or if its revision was bumped. A restored log starts at an index of about the
-/// member count, whatever its revision. One entry creates at most one revision (etcd server/etcdserver/apply), so a log that only lost its
-/// tail loses index and revision together.</item>
+/// <item>A member has a <b>different raft log</b> if its term, applied index or revision decreased by any amount, or if its revision was
+/// bumped. One entry creates at most one revision (etcd server/etcdserver/apply).</item>
 /// <item>If a quorum of voting members has a different log and no member continues with the old one, the cluster was restored. Nothing is
 /// reported for these members until that is decided.</item>
 /// <item>If other members continue with the old log, the member that regressed has violated consistency.</item>
@@ -68,8 +66,7 @@ internal sealed class RegressionDetector
             _baselines[id] = sample;
         }
 
-        // A response received before the first sample of a different log was requested may predate the restore.
-        if (_regressed.Count > 0 && advanced.Exists(s => s.ReceivedAt > _regressed.Values.Min(b => b.SentAt)))
+        if (_regressed.Count > 0 && advanced.Exists(ContinuesOldLog))
         {
             foreach (var (id, sample) in _regressed)
             {
@@ -104,21 +101,20 @@ internal sealed class RegressionDetector
 
     internal static bool IsDifferentRaftLog(MemberStatus previous, MemberStatus current)
     {
-        if (current.Term < previous.Term)
-        {
-            return true;
-        }
-
         var indexDelta = (long)current.RaftAppliedIndex - (long)previous.RaftAppliedIndex;
         var revisionDelta = current.Revision - previous.Revision;
-        if (indexDelta >= 0)
-        {
-            return revisionDelta - indexDelta > RevisionBumpThreshold;
-        }
+        var hasDecreased = current.Term < previous.Term || indexDelta < 0 || revisionDelta < 0;
+        return hasDecreased || revisionDelta - indexDelta > RevisionBumpThreshold;
+    }
 
-        var lostEntries = -indexDelta;
-        var lostRevisions = -revisionDelta;
-        return lostEntries > (long)previous.RaftAppliedIndex / 2 || lostRevisions < lostEntries / 2;
+    private bool ContinuesOldLog(StatusSample sample)
+    {
+        // A response received before the first sample of a different log was requested may predate the restore.
+        var isLater = sample.ReceivedAt > _regressed.Values.Min(regressed => regressed.SentAt);
+
+        // A member that has a new ID, or that was last sampled before the snapshot, advances on the new log too.
+        var hasOldRevision = sample.Status.Revision >= _regressed.Keys.Min(id => _baselines[id].Status.Revision);
+        return isLater && hasOldRevision;
     }
 
     private bool HasQuorumRegressed(ClusterView view)
@@ -139,7 +135,7 @@ internal sealed class RegressionDetector
     private bool IsAfterRestore(StatusSample sample) => _restoredAt is not { } restoredAt || sample.SentAt >= restoredAt;
 
     private SnapshotRestore CreateRestore() => new(
-        _baselines.Values.Max(s => s.Status.Term),
+        _regressed.Keys.Max(id => _baselines[id].Status.Term),
         _regressed.Values.Max(s => s.Status.Term),
         _baselines.Values.Max(s => s.Status.Revision),
         _regressed.Values.Max(s => s.Status.Revision));

@@ -119,11 +119,38 @@ public sealed class ConsistencyCheckerTests
     }
 
     [Fact]
-    public void Cluster_wide_revision_loss_without_a_lower_term_is_a_regression_and_not_a_restore()
+    public void Cluster_wide_revision_loss_without_a_lower_term_is_a_rollback()
     {
         Observe(Sample(1, 100, term: 9));
 
-        Observe(Sample(1, 90, term: 10)).Should().ContainSingle().Which.Kind.Should().Be(ViolationKind.RevisionRegression);
+        Observe(Sample(1, 90, term: 10)).Should().BeEmpty();
+        _restores.Should().Equal(new SnapshotRestore(9, 10, 100, 90));
+    }
+
+    /// <summary>The members are new to the checker if their IDs were lost with the data, or if Status was denied until then.</summary>
+    [Fact]
+    public void Revision_that_no_member_has_anymore_is_one_rollback_without_earlier_samples()
+    {
+        Acknowledge(500, at: 1);
+
+        for (var revision = 3; revision < 8; revision++)
+        {
+            Read(revision, modRevision: null, sentAt: _now + 1);
+            Observe(Sample(2, revision), Sample(3, revision), Sample(4, revision)).Should().BeEmpty();
+        }
+
+        _restores.Should().Equal(new SnapshotRestore(2, 2, 500, 3));
+    }
+
+    [Fact]
+    public void Single_member_that_passes_its_old_revision_before_the_next_status_has_still_gone_back()
+    {
+        Observe(Sample(2, 100));
+        Acknowledge(102, at: _now + 1);
+        Read(101, modRevision: null, sentAt: _now + 2);
+
+        Observe(Sample(2, 103)).Should().BeEmpty();
+        _restores.Should().Equal(new SnapshotRestore(2, 2, 102, 101));
     }
 
     [Fact]

@@ -115,7 +115,7 @@ public sealed class ConsistencyViolationReportingTests
         checker.OnLinearizableRead(
             new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, At(2), At(3));
 
-        checker.Evaluate(View(5, (1, 20, 20))).Violations.Should().HaveCount(1);
+        checker.Evaluate(View(5, (2, 20, 20))).Violations.Should().HaveCount(1);
     }
 
     [Fact]
@@ -132,14 +132,14 @@ public sealed class ConsistencyViolationReportingTests
         TestMembers.Endpoint("m1:2379", null).WithProbes(headers: new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2));
 
     [Fact]
-    public void Violation_is_reported_at_the_next_evaluation_if_status_was_never_available()
+    public void Stale_read_of_the_only_member_is_a_rollback_at_the_next_evaluation_if_status_was_never_available()
     {
         var checker = new ConsistencyChecker();
         checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", At(1));
         checker.OnLinearizableRead(
             new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, At(2), At(3));
 
-        checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().HaveCount(1);
+        checker.Evaluate(ClusterView.Create([WithoutStatus])).Restore.Should().Be(new SnapshotRestore(2, 2, 20, 19));
     }
 
     /// <summary>With a long interval, reads resume before the next Status sample, and only Status can reveal a restore.</summary>
@@ -156,17 +156,17 @@ public sealed class ConsistencyViolationReportingTests
     }
 
     [Fact]
-    public void Violation_is_reported_after_ten_evaluations_without_status()
+    public void Stale_read_is_decided_after_ten_evaluations_without_status()
     {
         Acknowledge(20);
         Read(19, null);
 
         for (var evaluation = 1; evaluation < 10; evaluation++)
         {
-            _checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().BeEmpty();
+            _checker.Evaluate(ClusterView.Create([WithoutStatus])).Should().Be(ConsistencyResult.None);
         }
 
-        _checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().HaveCount(1);
+        _checker.Evaluate(ClusterView.Create([WithoutStatus])).Restore.Should().Be(new SnapshotRestore(2, 2, 20, 19));
     }
 
     [Theory]
@@ -193,7 +193,10 @@ public sealed class ConsistencyViolationReportingTests
         Acknowledge(100);
         Read(20, null);
 
-        Observe((1, 10, 5)).Should().BeEmpty("the cluster may have been restored");
+        var view = View(_now + 5, (1, 10, 5));
+        view = view with { Members = [.. view.Members, .. View(_now, (2, 100, 50)).Members] };
+
+        _checker.Evaluate(view).Violations.Should().BeEmpty("the cluster may have been restored");
         Observe((1, 11, 6), (2, 101, 51)).Select(v => v.Kind).Should()
             .Equal(ViolationKind.RevisionRegression, ViolationKind.StaleLinearizableRead);
     }

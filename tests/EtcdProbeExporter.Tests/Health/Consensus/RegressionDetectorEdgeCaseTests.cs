@@ -4,21 +4,18 @@ using EtcdProbeExporter.Health.Consensus;
 namespace EtcdProbeExporter.Tests.Health.Consensus;
 
 /// <summary>
-/// Tests the boundary between a lost log tail and a different raft log, and which samples distinguish a restore from a violation.
+/// Tests what counts as a different raft log, and which samples distinguish a restore from a violation.
 /// </summary>
 public sealed class RegressionDetectorEdgeCaseTests
 {
     private readonly RegressionDetector _detector = new();
 
     [Theory]
-    [InlineData(100, 1000, 50, 950, false, "exactly half of the log is lost")]
-    [InlineData(100, 1000, 49, 949, true, "more than half of the log is lost")]
-    [InlineData(100, 1000, 80, 990, false, "ten revisions in twenty entries are consistent with a lost tail")]
-    [InlineData(100, 1000, 80, 991, true, "nine revisions in twenty entries are too few for a lost tail")]
-    [InlineData(100, 1000, 100, 999, false, "no entry is lost")]
+    [InlineData(100, 1000, 99, 1000, true, "one entry is lost")]
+    [InlineData(100, 1000, 100, 999, true, "one revision is lost")]
     [InlineData(100, 1000, 110, 1_001_010, false, "the revision increase is exactly at the bump threshold")]
     [InlineData(100, 1000, 110, 1_001_011, true, "the revision was bumped")]
-    public void Index_and_revision_thresholds_distinguish_a_lost_tail_from_a_different_log(
+    public void Any_decrease_or_a_revision_bump_is_a_different_log(
         ulong appliedBefore, long revisionBefore, ulong applied, long revision, bool isDifferent, string because) =>
         RegressionDetector.IsDifferentRaftLog(
             TestMembers.Status(
@@ -141,13 +138,13 @@ public sealed class RegressionDetectorEdgeCaseTests
     }
 
     [Theory]
-    [InlineData(5.005, 0)]
-    [InlineData(5.01, 2)]
-    public void Sample_requested_before_the_previous_response_arrived_is_ignored(double at, int violations)
+    [InlineData(5.005, false)]
+    [InlineData(5.01, true)]
+    public void Sample_requested_before_the_previous_response_arrived_is_ignored(double at, bool isRestore)
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250));
 
-        Observe(at, (1, 7, 269, 249), (2, 7, 269, 249)).Violations.Should().HaveCount(violations);
+        (Observe(at, (1, 7, 269, 249), (2, 7, 269, 249)).Restored is not null).Should().Be(isRestore);
     }
 
     [Fact]
@@ -162,7 +159,8 @@ public sealed class RegressionDetectorEdgeCaseTests
         _detector.Reset(view);
 
         _detector.IsUndecided.Should().BeFalse();
-        Observe(15, (1, 2, 8, 35), (2, 2, 8, 35), (3, 2, 8, 35)).Violations.Should().HaveCount(2, "the third member has no baseline yet");
+        Observe(15, (1, 2, 8, 35), (2, 2, 8, 35), (3, 2, 8, 35)).Restored.Should()
+            .Be(new SnapshotRestore(2, 2, 36, 35), "the third member has no baseline yet");
     }
 
     private (SnapshotRestore? Restored, IReadOnlyList<ConsistencyViolation> Violations) Observe(

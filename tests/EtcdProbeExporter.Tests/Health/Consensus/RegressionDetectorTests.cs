@@ -14,11 +14,11 @@ public sealed class RegressionDetectorTests
     [InlineData(2, 270, 250, 3, 12, 1_000_000_036, true, "the revision was bumped")]
     [InlineData(2, 26, 18, 2, 20, 21, true, "a young cluster has fewer entries but more revisions")]
     [InlineData(2, 26, 18, 2, 30, 1_000_000_021, true, "a young cluster has a bumped revision and many new writes")]
-    [InlineData(2, 270, 250, 2, 255, 236, false, "a lost tail lowers the index and the revision together")]
-    [InlineData(2, 270, 250, 3, 255, 236, false, "an election followed the lost tail")]
+    [InlineData(2, 270, 250, 2, 255, 236, true, "a lost tail lowers the index and the revision together")]
+    [InlineData(2, 270, 250, 3, 255, 236, true, "an election followed the lost tail")]
     [InlineData(2, 270, 250, 2, 270, 250, false, "nothing changed")]
     [InlineData(2, 270, 250, 3, 9_270, 9_250, false, "the member made normal progress")]
-    public void Different_raft_log_is_distinguished_from_a_lost_tail(
+    public void Different_raft_log_is_distinguished_from_progress(
         ulong termBefore, ulong appliedBefore, long revisionBefore, ulong term, ulong applied, long revision, bool isDifferent,
         string because) =>
         RegressionDetector.IsDifferentRaftLog(
@@ -51,11 +51,11 @@ public sealed class RegressionDetectorTests
     }
 
     [Fact]
-    public void Lost_tail_on_all_members_is_reported_immediately()
+    public void Lost_tail_on_all_members_is_a_rollback()
     {
         Observe((1, 7, 270, 250), (2, 7, 270, 250));
 
-        Observe((1, 8, 262, 241), (2, 8, 262, 241)).Should().Be((null, 2));
+        Observe((1, 8, 262, 241), (2, 8, 262, 241)).Should().Be((new SnapshotRestore(7, 8, 250, 241), 0));
     }
 
     [Fact]
@@ -94,6 +94,14 @@ public sealed class RegressionDetectorTests
         Observe((1, 7, 271, 251), (9, 0, 0, 1)).Should().Be((null, 0));
         Observe((9, 7, 271, 251)).Should().Be((null, 0));
         _detector.IsUndecided.Should().BeFalse();
+    }
+
+    [Fact]
+    public void Member_that_advances_below_the_old_revision_does_not_rule_out_a_rollback()
+    {
+        Observe((1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 70, 50));
+
+        Observe((1, 8, 120, 100), (2, 8, 120, 100), (3, 8, 120, 100)).Should().Be((new SnapshotRestore(7, 8, 250, 100), 0));
     }
 
     private (SnapshotRestore? Restored, int Violations) Observe(params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples)

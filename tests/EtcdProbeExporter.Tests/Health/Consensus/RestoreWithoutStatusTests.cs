@@ -17,6 +17,7 @@ public sealed class RestoreWithoutStatusTests
     [InlineData(2, 900, "term 7 → 2, revision 1000 → 900, at least 100 revisions lost")]
     [InlineData(7, 900, "term 7 → 7, revision 1000 → 900, at least 100 revisions lost")]
     [InlineData(8, 400, "term 7 → 8, revision 1000 → 400, at least 600 revisions lost")]
+    [InlineData(8, 990, "term 7 → 8, revision 1000 → 990, at least 10 revisions lost")]
     [InlineData(2, 1200, "term 7 → 2, revision 1000 → 1200")]
     [InlineData(8, 1_000_000_900, "term 7 → 8, revision 1000 → 1000000900")]
     public void Regression_of_a_quorum_is_one_restore_without_violations(ulong term, long revision, string expected)
@@ -49,7 +50,7 @@ public sealed class RestoreWithoutStatusTests
     }
 
     [Fact]
-    public void Stale_reads_on_every_member_are_not_a_restore_if_no_member_went_back()
+    public void Stale_reads_on_every_member_are_one_rollback()
     {
         Start(1, 2, 3);
         Acknowledge(1010);
@@ -59,14 +60,14 @@ public sealed class RestoreWithoutStatusTests
             Read((ulong)(i % 3) + 1, 1000);
         }
 
-        _violations.Should().Contain(ViolationKind.StaleLinearizableRead);
-        _restores.Should().BeEmpty();
+        _violations.Should().BeEmpty();
+        _restores.Should().ContainSingle().Which.Should().Contain("revision 1010 → 1000");
     }
 
     [Theory]
-    [InlineData(1000, 5, 0)]
-    [InlineData(900, 0, 1)]
-    public void Only_responding_member_decides_after_five_reads(long revision, int violations, int restores)
+    [InlineData(1000)]
+    [InlineData(900)]
+    public void Only_responding_member_decides_after_five_reads(long revision)
     {
         Start(1, 2, 3);
         Acknowledge(1010);
@@ -77,7 +78,7 @@ public sealed class RestoreWithoutStatusTests
             Read(1, revision);
         }
 
-        (_violations.Count, _restores.Count).Should().Be((violations, restores));
+        (_violations.Count, _restores.Count).Should().Be((0, 1));
     }
 
     [Fact]
@@ -102,20 +103,6 @@ public sealed class RestoreWithoutStatusTests
         Read(2, 900);
 
         (_violations.Count, _restores.Count).Should().Be((0, 1));
-    }
-
-    [Fact]
-    public void Small_revision_loss_at_a_higher_term_is_one_regression()
-    {
-        Start(1, 2, 3);
-
-        foreach (var member in new ulong[] { 1, 2, 3, 1, 2, 3 })
-        {
-            Read(member, 990, term: 8);
-        }
-
-        _violations.Should().Equal(ViolationKind.RevisionRegression);
-        _restores.Should().BeEmpty("the members may have lost the tail of their WAL");
     }
 
     [Fact]
@@ -151,6 +138,7 @@ public sealed class RestoreWithoutStatusTests
         Start(1, 2, 3);
         Read(1, 900, term: 2);
         Read(2, 900, term: 2);
+        Read(1, 900, term: 2);
 
         Acknowledge(910);
         Read(3, 900, term: 2);
@@ -160,7 +148,7 @@ public sealed class RestoreWithoutStatusTests
     }
 
     [Fact]
-    public void Restore_that_changes_the_ID_of_the_only_probed_member_is_not_a_violation()
+    public void Restore_that_changes_the_ID_of_the_only_probed_member_is_a_rollback()
     {
         Start(1);
         _members = [.. _members.Select(m => m.Id == 1 ? m with { Id = 9 } : m)];
@@ -170,11 +158,11 @@ public sealed class RestoreWithoutStatusTests
             Read(9, 900, term: 2);
         }
 
-        _violations.Should().BeEmpty();
+        (_violations.Count, _restores.Count).Should().Be((0, 1));
     }
 
     [Fact]
-    public void Stale_read_is_reported_after_the_only_probed_member_was_replaced()
+    public void Rollback_is_reported_after_the_only_probed_member_was_replaced()
     {
         Start(1);
         _members = [.. _members.Select(m => m.Id == 1 ? m with { Id = 9 } : m)];
@@ -186,7 +174,7 @@ public sealed class RestoreWithoutStatusTests
             Read(9, 1000);
         }
 
-        _violations.Should().Contain(ViolationKind.StaleLinearizableRead);
+        (_violations.Count, _restores.Count).Should().Be((0, 1));
     }
 
     private void Start(params ulong[] members)
