@@ -164,7 +164,7 @@ groups:
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
   - alert: EtcdProbeInternalError
     expr: |-
-      sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total[15m])) > 0
+      sum by (job, instance, where) (rate(etcd_probe_exporter_internal_errors_total[15m])) > 0
     for: 0s
     keep_firing_for: 2m
     labels:

@@ -120,15 +120,18 @@ groups:
   # These rules use the exporter's probes.
   - name: etcd-minimal-probes
     rules:
-      # No endpoint has acknowledged a write for one probe interval plus the timeout.
+      # No endpoint has acknowledged a write for one probe interval plus the timeout. Or no endpoint accepts a new client, as when the
+      # server certificates have expired and only the exporter's old connections still work.
       - alert: EtcdClusterWritesFailing
-        expr: max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
+        expr: |
+          max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
+            or max by (etcd_cluster) (etcd_probe_endpoint_state{state!~"unreachable|tls_error"}) == 0
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: writes fail on all endpoints.
+            Cluster {{ $labels.etcd_cluster }}: writes or new connections fail on all endpoints.
             Do now: Run etcd-probe-exporter check.
           runbook_url: etcd-probe-exporter runbook EtcdClusterWritesFailing
 
@@ -226,7 +229,7 @@ groups:
 
       # Pages at once, and for an hour, after a lost write or a stale read, for example.
       - alert: EtcdConsistencyViolation
-        expr: sum by (etcd_cluster, kind) (increase(etcd_probe_consistency_violations_total[1h])) > 0
+        expr: sum by (etcd_cluster, kind) (rate(etcd_probe_consistency_violations_total[1h])) > 0
         labels: { severity: critical }
         annotations:
           summary: etcd cluster violated a consistency guarantee.
@@ -236,15 +239,19 @@ groups:
           runbook_url: etcd-probe-exporter runbook EtcdConsistencyViolation
 
       # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
+      # An exporter that restarts with etcd cannot count that, so the last line finds it in the stored revisions. A reboot can rename its pod.
+      # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
       - alert: EtcdDataRolledBack
-        expr: max by (etcd_cluster) (increase(etcd_probe_cluster_rollbacks_total[1h])) > 0
+        expr: |
+          max by (etcd_cluster) (rate(etcd_probe_cluster_rollbacks_total[1h])) > 0
+            or max by (etcd_cluster) (resets((min without (pod) (etcd_probe_cluster_revision))[1h:15s])) > 0
         labels: { severity: critical }
         annotations:
-          summary: etcd cluster has lost data.
+          summary: etcd cluster went back to an earlier revision.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour. The writes after that revision are gone.
+            Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour, and may have lost data.
             Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted.
-            Do not delete any data directory or backup.
+            Do not delete data or start a member with old data.
           runbook_url: etcd-probe-exporter runbook EtcdDataRolledBack
 
       # The exporter stops its write probes at the same size, so that it never raises the alarm itself.

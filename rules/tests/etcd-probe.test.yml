@@ -92,7 +92,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
-              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Run etcd-probe-exporter check."
+              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
@@ -520,8 +520,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "etcd cluster has lost data."
-              description: "Cluster prod went back to an earlier revision in the last hour. The writes after that revision are gone. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete any data directory or backup."
+              summary: "etcd cluster went back to an earlier revision."
+              description: "Cluster prod went back to an earlier revision in the last hour, and may have lost data. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDataRolledBack"
@@ -559,7 +559,7 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
-              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Run etcd-probe-exporter check."
+              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"

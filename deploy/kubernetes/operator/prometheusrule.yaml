@@ -181,7 +181,7 @@ spec:
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}'
     - alert: EtcdProbeInternalError
       expr: |-
-        sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total[15m])) > 0
+        sum by (job, instance, where) (rate(etcd_probe_exporter_internal_errors_total[15m])) > 0
       for: 0s
       keep_firing_for: 2m
       labels:
@@ -407,7 +407,7 @@ spec:
             etcd_probe_cluster_diagnosis_rank == 6
               or etcd_probe_cluster_diagnosis_rank
                 unless on (job, instance, etcd_cluster) instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}
-                unless on (etcd_cluster) increase(etcd_probe_consistency_violations_total[1h]) > 0
+                unless on (etcd_cluster) rate(etcd_probe_consistency_violations_total[1h]) > 0
           ) and topk by (job, instance, etcd_cluster) (1, timestamp(etcd_probe_cluster_diagnosis_rank))
             unless timestamp(etcd_probe_cluster_diagnosis_rank) + 1.5 * 15 < on (job, instance) group_left () max by (job, instance) (timestamp(up))
         )) or 0 * max by (etcd_cluster, instance, diagnosis, first_step) (etcd:diagnosis:info > 0)
@@ -643,7 +643,7 @@ spec:
     # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
     - alert: EtcdConsistencyViolation
       expr: |-
-        sum by (etcd_cluster, kind) (increase(etcd_probe_consistency_violations_total[1h])) > 0
+        sum by (etcd_cluster, kind) (rate(etcd_probe_consistency_violations_total[1h])) > 0
       keep_firing_for: 2m
       labels:
         severity: critical
@@ -657,19 +657,22 @@ spec:
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdConsistencyViolation" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-    # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID. The counter starts at 0.
+    # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
+    # An exporter that restarts with etcd cannot count that, so the last line finds it in the stored revisions. A reboot can rename its pod.
+    # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
     - alert: EtcdDataRolledBack
       expr: |-
-        max by (etcd_cluster) (increase(etcd_probe_cluster_rollbacks_total[1h])) > 0
+        max by (etcd_cluster) (rate(etcd_probe_cluster_rollbacks_total[1h])) > 0
+          or max by (etcd_cluster) (resets((min without (pod) (etcd_probe_cluster_revision))[1h:15s])) > 0
       keep_firing_for: 2m
       labels:
         severity: critical
         namespace: kube-system
       annotations:
-        summary: etcd cluster has lost data.
+        summary: etcd cluster went back to an earlier revision.
         description: >-
-          Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour. The writes after that revision are gone.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdDataRolledBack" | query }}{{ .Labels.first_step }}{{ else }}Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete any data directory or backup.{{ end }}
+          Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour, and may have lost data.
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdDataRolledBack" | query }}{{ .Labels.first_step }}{{ else }}Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdDataRolledBack" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDataRolledBack?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDataRolledBack{{ end }}'
@@ -752,7 +755,7 @@ spec:
         summary: etcd cluster cannot tolerate another member failure.
         description: >-
           Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for 5 minutes.
-          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
+          Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'

@@ -135,3 +135,68 @@ tests:
       - eval_time: 1h2m
         expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
         exp_samples: []
+  - name: 'EtcdDataRolledBack fires if the exporter restarts with an emptied cluster, and not after routine restarts'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="sidecar",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="etcd-cp-1"}'
+        values: '1000+12x19 stale _x11 5+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="daemonset",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="probe-a"}'
+        values: '1000+12x19 stale'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="daemonset",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="probe-b"}'
+        values: '_x32 5+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="no-staleness-marker",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="probe-a"}'
+        values: '1000+12x19'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="no-staleness-marker",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="probe-b"}'
+        values: '_x32 5+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="rebooted",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="etcd-cp-1"}'
+        values: '1000+12x19 stale _x11 1228+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="new-pod",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="probe-a"}'
+        values: '1000+12x19'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="new-pod",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="probe-b"}'
+        values: '_x22 1230+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="scrape-gap",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="etcd-cp-1"}'
+        values: '1000+12x4 _x25 1360+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="lagging",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="etcd-cp-1"}'
+        values: '1000+12x19 stale'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="lagging",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.2:10379",node="cp-2",pod="etcd-cp-2"}'
+        values: '_x10 900+12x280'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="new-id",cluster_id="c1",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="etcd-cp-1"}'
+        values: '1000+12x19 stale'
+      - series: 'etcd_probe_cluster_revision{etcd_cluster="new-id",cluster_id="c2",job="kv-probe",namespace="kube-system",instance="10.0.0.1:10379",node="cp-1",pod="etcd-cp-1"}'
+        values: '_x32 5+12x280'
+    promql_expr_test:
+      - eval_time: 7m45s
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
+        exp_samples: []
+      - eval_time: 8m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="sidecar"}', value: 1 }
+          - { labels: '{etcd_cluster="daemonset"}', value: 1 }
+          - { labels: '{etcd_cluster="no-staleness-marker"}', value: 1 }
+      - eval_time: 1h
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="sidecar"}', value: 1 }
+          - { labels: '{etcd_cluster="daemonset"}', value: 1 }
+          - { labels: '{etcd_cluster="no-staleness-marker"}', value: 1 }
+      - eval_time: 1h12m
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdDataRolledBack",alertstate="firing"})'
+        exp_samples: []
+  - name: 'EtcdClusterWritesFailing fires if no endpoint accepts a new client, although an old connection still writes'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_writable{etcd_cluster="expired"}', values: '1x10' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="expired",etcd_endpoint="a",state="healthy"}', values: '1 0x9' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="expired",etcd_endpoint="a",state="unreachable"}', values: '0 1x9' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="expired",etcd_endpoint="b",state="healthy"}', values: '1 0x9' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="expired",etcd_endpoint="b",state="tls_error"}', values: '0 1x9' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="one-down",etcd_endpoint="a",state="healthy"}', values: '1 0x9' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="one-down",etcd_endpoint="a",state="unreachable"}', values: '0 1x9' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="one-down",etcd_endpoint="b",state="healthy"}', values: '0x10' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="one-down",etcd_endpoint="b",state="slow"}', values: '1x10' }
+    promql_expr_test:
+      - eval_time: 45s
+        expr: 'count by (etcd_cluster) (ALERTS{alertname=~"EtcdClusterWritesFailing",alertstate="firing"})'
+        exp_samples:
+          - { labels: '{etcd_cluster="expired"}', value: 1 }

@@ -52,6 +52,7 @@ internal static partial class AcceleratedRules
             : OffsetRegex().Replace(accelerated, m => m.Groups[1].Value + Divide(m.Groups[2].Value, factor));
         accelerated = ForecastRegex()
             .Replace(accelerated, m => $"[{int.Parse(m.Groups[1].Value, CultureInfo.InvariantCulture) * 6}s:250ms]");
+        accelerated = accelerated.Replace("[1h:15s]", $"[{Divide("1h", factor)}:{Divide("15s", factor)}]", StringComparison.Ordinal);
         return RangeRegex().Replace(accelerated, m => m.Groups[1].Value == "7d" ? m.Value : $"[{Divide(m.Groups[1].Value, factor)}]");
     }
 

@@ -15,6 +15,8 @@ internal sealed class AlertingStack : IAsyncDisposable
     private readonly List<IAsyncDisposable> _resources = [];
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-alerting-");
     private readonly OutputWriter _output;
+    private ExporterProcess _exporter = null!;
+    private string[] _exporterArguments = [];
 
     private AlertingStack(EtcdCluster etcd, OutputWriter output)
     {
@@ -81,6 +83,14 @@ internal sealed class AlertingStack : IAsyncDisposable
             FormattableString.Invariant($"all resolved {Stopwatch.GetElapsedTime(repairTimestamp).TotalSeconds:0.0} s after the repair"));
     }
 
+    public async Task RestartExporterAsync(Func<Task> whileStopped)
+    {
+        _resources.Remove(_exporter);
+        await _exporter.DisposeAsync();
+        await whileStopped();
+        _exporter = Add(await ExporterProcess.StartAsync(_exporterArguments, listenPort: _exporter.Port));
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var resource in Enumerable.Reverse(_resources))
@@ -94,8 +104,8 @@ internal sealed class AlertingStack : IAsyncDisposable
     private async Task StartAsync(AlertingOptions options)
     {
         var endpoints = string.Join(',', options.Learners.Select(m => m.Endpoint).Prepend(Etcd.Endpoints));
-        var exporter = Add(await ExporterProcess.StartAsync(
-            ["--endpoints", endpoints, "--probe.interval", "1s", "--probe.timeout", options.ProbeTimeout]));
+        _exporterArguments = ["--endpoints", endpoints, "--probe.interval", "1s", "--probe.timeout", options.ProbeTimeout];
+        _exporter = Add(await ExporterProcess.StartAsync(_exporterArguments));
         Receiver = Add(await WebhookReceiver.StartAsync());
         var configuration = AcceleratedRules.CreateAlertmanagerConfig(Receiver.Url);
         var port = Add(await AlertmanagerProcess.StartAsync(options.Inbox?.Connect(configuration) ?? configuration)).Port;
@@ -106,9 +116,9 @@ internal sealed class AlertingStack : IAsyncDisposable
             alerting: { alertmanagers: [{ static_configs: [{ targets: ['127.0.0.1:{{port}}'] }] }] }
             scrape_configs:
               - job_name: any
-                static_configs: [{ targets: ['127.0.0.1:{{exporter.Port}}'] }]
+                static_configs: [{ targets: ['127.0.0.1:{{_exporter.Port}}'] }]
               - job_name: etcd
-                http_sd_configs: [{ url: 'http://127.0.0.1:{{exporter.Port}}/sd/etcd', refresh_interval: 1s }]
+                http_sd_configs: [{ url: 'http://127.0.0.1:{{_exporter.Port}}/sd/etcd', refresh_interval: 1s }]
             """;
         Prometheus = Add(options.UseVictoriaMetrics
             ? await PrometheusProcess.StartVictoriaMetricsAsync(prometheus, rules, $"http://127.0.0.1:{port}")

@@ -118,6 +118,14 @@ internal sealed class PrometheusProcess : IAsyncDisposable
             : (json.RootElement.GetProperty("error").GetString(), 0);
     }
 
+    /// <summary>Stores samples with timestamps, in the text format. Only VictoriaMetrics supports this.</summary>
+    public async Task ImportAsync(IEnumerable<string> samples)
+    {
+        using var content = new StringContent(string.Join('\n', samples));
+        using var response = await _http.PostAsync("/api/v1/import/prometheus", content);
+        response.EnsureSuccessStatusCode();
+    }
+
     public async ValueTask DisposeAsync()
     {
         _http.Dispose();

@@ -71,6 +71,47 @@ public sealed class VictoriaMetricsTests(ITestOutputHelper output)
         await WaitForDiagnosesAsync(stack);
     }
 
+    [ToolTheory("victoria-metrics")]
+    [InlineData("etcd-probe.rules.yml")]
+    [InlineData(AcceleratedRules.MinimalSet)]
+    public async Task Rollback_fires_only_for_a_change_in_the_last_hour(string file)
+    {
+        var rules = Path.Combine(Repository.Root, "rules", file);
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(AcceleratedRules.CreateAlertmanagerConfig(receiver.Url));
+        await using var store = await PrometheusProcess.StartVictoriaMetricsAsync("{}", rules, $"http://127.0.0.1:{alertmanager.Port}");
+        await Condition.EventuallyAsync(() => store.QueryAsync("vector(1)"), result => result.Count == 1, WaitTimeout, "the store is up");
+
+        await store.ImportAsync(
+        [
+            .. CreateSamples("rollbacks_total{etcd_cluster='old-rollback-then-gap'}", (150, 120, 1), (10, 0, 1)),
+            .. CreateSamples("rollbacks_total{etcd_cluster='old-rollback-then-new-label'}", (10, 0, 1)),
+            .. CreateSamples("revision{etcd_cluster='rebooted',pod='a'}", (30, 20, 1168), (10, 0, 1170)),
+            .. CreateSamples("revision{etcd_cluster='replaced',cluster_id='1'}", (30, 20, 1168)),
+            .. CreateSamples("revision{etcd_cluster='replaced',cluster_id='2'}", (10, 0, 134)),
+            .. CreateSamples("rollbacks_total{etcd_cluster='counted'}", (30, 20, 0), (10, 0, 1)),
+            .. CreateSamples("revision{etcd_cluster='sidecar',pod='a'}", (30, 20, 1168), (10, 0, 134)),
+            .. CreateSamples("revision{etcd_cluster='daemonset',pod='a'}", (30, 20, 1168)),
+            .. CreateSamples("revision{etcd_cluster='daemonset',pod='b'}", (10, 0, 134)),
+        ]);
+
+        string[] expected = ["counted", "sidecar", "daemonset"];
+        var firing = await Condition.EventuallyAsync(
+            () => store.QueryLabelValuesAsync("ALERTS{alertname='EtcdDataRolledBack'}", "etcd_cluster"),
+            clusters => expected.All(clusters.Contains),
+            WaitTimeout,
+            "the rollbacks fire");
+        firing.Should().BeEquivalentTo(expected);
+    }
+
+    /// <summary>Returns four samples for each minute of the periods, whose limits are in minutes before now.</summary>
+    private static IEnumerable<string> CreateSamples(string series, params (int From, int To, int Value)[] periods) =>
+        from period in periods
+        from scrape in Enumerable.Range(0, 4 * (period.From - period.To))
+        let time = DateTimeOffset.UtcNow.AddMinutes(-period.From).AddSeconds(15 * scrape)
+        let name = series.Replace('\'', '"')
+        select FormattableString.Invariant($"etcd_probe_cluster_{name} {period.Value} {time.ToUnixTimeMilliseconds()}");
+
     private static Task<IReadOnlyList<string>> WaitForDiagnosesAsync(AlertingStack stack, params string[] expected) =>
         Condition.EventuallyAsync(
             () => stack.Prometheus.QueryLabelValuesAsync("etcd:diagnosis:info > 0", "diagnosis"),

@@ -160,7 +160,7 @@ groups:
           otherwise: "Remove or double the exporter's CPU limit if it is throttled. Otherwise, restart the exporter. Meanwhile, run etcd-probe-exporter check to see the state of etcd."
       - alert: EtcdProbeInternalError
         expr: |-
-          sum by (job, instance, where) (increase(etcd_probe_exporter_internal_errors_total{${probe_selector}}[15m])) > 0
+          sum by (job, instance, where) (rate(etcd_probe_exporter_internal_errors_total{${probe_selector}}[15m])) > 0
         for: 0s
         labels:
           severity: warning

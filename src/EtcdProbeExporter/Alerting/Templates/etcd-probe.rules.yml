@@ -136,7 +136,7 @@ groups:
               etcd_probe_cluster_diagnosis_rank{${probe_selector}} == 6
                 or etcd_probe_cluster_diagnosis_rank{${probe_selector}}
                   unless on (${exporter_labels}) instance:etcd_probe_failure:ignored{reason="isolated",etcd_endpoint!=""}
-                  unless on (${cluster_labels}) increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0
+                  unless on (${cluster_labels}) rate(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0
             ) and topk by (${exporter_labels}) (1, timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}))
               unless timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}) ${before_last_scrapes}
           )) or 0 * max by (${cluster_labels, instance, diagnosis, first_step}) (etcd:diagnosis:info > 0)
@@ -368,7 +368,7 @@ groups:
       # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
       - alert: EtcdConsistencyViolation
         expr: |-
-          sum by (${cluster_labels, kind}) (increase(etcd_probe_consistency_violations_total{${probe_selector}}[1h])) > 0
+          sum by (${cluster_labels, kind}) (rate(etcd_probe_consistency_violations_total{${probe_selector}}[1h])) > 0
         labels:
           severity: critical
         annotations:
@@ -380,20 +380,23 @@ groups:
         first_steps:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
-      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID. The counter starts at 0.
+      # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
+      # An exporter that restarts with etcd cannot count that, so the last line finds it in the stored revisions. A reboot can rename its pod.
+      # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
       - alert: EtcdDataRolledBack
         expr: |-
-          max by (${cluster_labels}) (increase(etcd_probe_cluster_rollbacks_total{${probe_selector}}[1h])) > 0
+          max by (${cluster_labels}) (rate(etcd_probe_cluster_rollbacks_total{${probe_selector}}[1h])) > 0
+            or max by (${cluster_labels}) (resets((min without (pod) (etcd_probe_cluster_revision{${probe_selector}}))[1h:15s])) > 0
         labels:
           severity: critical
         annotations:
-          summary: etcd cluster has lost data.
+          summary: etcd cluster went back to an earlier revision.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour. The writes after that revision are gone.
+            Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour, and may have lost data.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete any data directory or backup."
+          otherwise: "Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
       # Active alarms, with the name and node of the member if it is probed.
       - record: etcd_member:etcd_probe_member_alarm:info
         expr: |-
@@ -478,10 +481,10 @@ groups:
           summary: etcd cluster cannot tolerate another member failure.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for ${for}.
-            Do now: ${explained_step_or_check}
+            Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
-          otherwise: "Repair the unavailable member, or add a removed one again. Do not restart or upgrade any other member until it is back."
+          otherwise: "Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
       - alert: EtcdSplitBrain
         role: ticket
         expr: |-
@@ -575,7 +578,7 @@ groups:
           original_cluster: "Check whether the other members were restored on purpose. If not, they likely lost their data: stop all writing clients and back up the data directory on node {node}."
           foreign, foreign_cluster: "Correct the address in the exporter's configuration. If the address is right, that member was started as a separate cluster: keep clients from writing to it."
           lists_differ: "Run etcdctl member list against each member, and read the log output of the member whose list differs. Do not add or remove members until they agree."
-          otherwise: "Compare etcdctl member list with the exporter's endpoints. If a member was removed by accident, add it again. Otherwise, correct the exporter's configuration."
+          otherwise: "Compare etcdctl member list with the exporter's endpoints. If a member was removed by accident, read the runbook MemberWillNotStart. Otherwise, correct the exporter's configuration."
       - alert: EtcdVersionsDiffer
         expr: |-
           count by (${cluster_labels}) (max by (${cluster_labels, version}) (etcd_probe_member_info{${probe_selector},version!=""})) > 1
