@@ -15,7 +15,7 @@ internal static class ClusterFindings
     /// <summary>
     /// How long a violation or a restore is reported. Its effects remain, but the status page must show the current state.
     /// </summary>
-    private static readonly TimeSpan ReportingDuration = TimeSpan.FromHours(1);
+    public static readonly TimeSpan ReportingDuration = TimeSpan.FromHours(1);
 
     /// <summary>The lowest throttled ratio that is reported. Startup alone stays below it.</summary>
     private const double MinThrottledRatio = 0.01;
@@ -27,12 +27,13 @@ internal static class ClusterFindings
     /// <summary>The time without an election after which the alert's condition no longer holds.</summary>
     private static readonly TimeSpan ElectionQuietPeriod = TimeSpan.FromMinutes(4);
 
-    public static IEnumerable<Finding> Evaluate(ClusterState state, Thresholds thresholds)
+    public static IEnumerable<Finding> Evaluate(ClusterState state, DiagnosisMemory memory)
     {
+        var thresholds = memory.Thresholds;
         return
         [
             .. CheckSplitBrain(state), .. CheckViolations(state), .. CheckAvailability(state),
-            .. QuorumMessages.CheckFailureTolerance(state), .. CheckRestores(state),
+            .. QuorumMessages.CheckFailureTolerance(state), .. CheckRestores(state, memory.Interval),
             .. CheckMembership(state), .. CheckUnprobed(state), .. CheckElections(state, thresholds),
             .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
             .. CheckCredentials(state),
@@ -167,8 +168,8 @@ internal static class ClusterFindings
         }
     }
 
-    private static IEnumerable<Finding> CheckRestores(ClusterState state) =>
-        state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(RestoreFinding.Create);
+    private static IEnumerable<Finding> CheckRestores(ClusterState state, TimeSpan probeInterval) =>
+        state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(r => RestoreFinding.Create(r, state, probeInterval));
 
     private static IEnumerable<Finding> CheckMembership(ClusterState state)
     {

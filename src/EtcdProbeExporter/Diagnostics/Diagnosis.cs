@@ -82,7 +82,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var problem = fault ?? ranked.Find(f => f.IsSlowness);
 
         // 7. Remember: the next evaluation gets what changed when the problem began, the disk stalls, and the state of stages 2 to 4.
-        var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state);
+        var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state, memory.Thresholds);
         var next = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state).RecordFacts(state);
 
         var diagnosis = new Diagnosis(state, GiveStepToClusterImpacts(findings, urgent?.Step), urgent?.Step)
@@ -141,13 +141,13 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     private static List<Finding> Observe(
         ClusterState state, DiagnosisMemory memory, Finding? slowRequests, IReadOnlyList<Finding> exporterFindings)
     {
-        var found = ClusterFindings.Evaluate(state, memory.Thresholds).ToList();
+        var found = ClusterFindings.Evaluate(state, memory).ToList();
         if (slowRequests is not null)
         {
             found.Add(slowRequests);
         }
 
-        found.AddRange(TwoVotersFinding.Evaluate(state, memory.LargerMembership));
+        found.AddRange(TooFewVotersFinding.Evaluate(state, memory.LargerMembership));
         found.AddRange(MemberMetricsFindings.Evaluate(state, memory.Thresholds));
         foreach (var endpoint in state.Endpoints)
         {

@@ -71,6 +71,12 @@ internal sealed record FirstStep(Cause Cause, string Text)
             return readOnlyStep.WithText(DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_]), state);
         }
 
+        if (OldDataGuard.FindSafeStep(cause, endpoint, state, gate?.Memory.LargerMembership) is var (action, template))
+        {
+            var target = action == cause.Action ? cause.Target : RemediationTarget.None;
+            return step.WithText(template, state) with { Action = action, Target = target, Runbook = AlertCatalog.DataRolledBack.Name };
+        }
+
         return step.WithText(SelectTemplate(finding, state, largestChange), state) with { Runbook = cause.StepRunbook };
     }
 

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -11,8 +12,15 @@ namespace EtcdProbeExporter.Diagnostics;
 /// </summary>
 internal static class RestoreFinding
 {
+    private const string ProbeWritesStep =
+        "Check whether the cluster was restored on purpose. The gap is so small that the probes' own writes can explain it. "
+        + "The runbook EtcdDataRolledBack shows how to tell. Do not delete any data directory or backup.";
+
+    /// <summary>How long a planned move is assumed to take, from the snapshot until the members stop.</summary>
+    private static readonly TimeSpan PlannedMoveDuration = TimeSpan.FromMinutes(10);
+
     /// <summary>Returns a critical finding for a rollback. Otherwise, it returns a note that explains the new term and revision.</summary>
-    public static Finding Create(RecordedRestore recorded)
+    public static Finding Create(RecordedRestore recorded, ClusterState state, TimeSpan probeInterval)
     {
         var restore = recorded.Restore;
         var time = $"{recorded.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC";
@@ -21,15 +29,27 @@ internal static class RestoreFinding
             return Finding.CreateNote(AlertCatalog.DataRolledBack, null, $"the cluster restarted with a new raft log at {time}: {restore}");
         }
 
-        var cause = ClusterCauses.RolledBack;
-        var headline = $"The cluster lost data: its revision went back from {restore.RevisionBefore} to {restore.RevisionAfter}";
-        return Finding.Create(cause, null, $"{headline} at {time}") with
+        var headline = $"The cluster's revision went back from {restore.RevisionBefore} to {restore.RevisionAfter}";
+        return Finding.Create(ClusterCauses.RolledBack, null, $"{headline} at {time}") with
         {
             Headline = headline,
-            StepTemplate = $"Find out why at least {restore.LostRevisions} revisions are gone. {cause.StepTemplate}",
+            StepTemplate = CanProbesExplain(restore, state, probeInterval) ? ProbeWritesStep : null,
         };
     }
 
     public static string DescribeEvent(SnapshotRestore restore) =>
         restore.IsRollback ? $"the cluster's revision went back: {restore}" : $"the cluster restarted with a new raft log: {restore}";
+
+    private static bool CanProbesExplain(SnapshotRestore rollback, ClusterState state, TimeSpan probeInterval)
+    {
+        // A young cluster that starts empty has a small gap too.
+        var isMostHistoryGone = rollback.LostRevisions > rollback.RevisionAfter;
+        if (isMostHistoryGone || state.Probes.WriteMode != WriteMode.Put)
+        {
+            return false;
+        }
+
+        var putsPerInterval = state.Endpoints.Count + 1; // The cluster probe writes too.
+        return rollback.LostRevisions <= putsPerInterval * (PlannedMoveDuration / probeInterval);
+    }
 }

@@ -31,7 +31,12 @@ internal static class UnseenCluster
             return diagnosis;
         }
 
-        var unknown = Finding.CreateFault(ClusterCauses.Unseen, null, Summary) with { Cluster = failed.Cluster, Step = failed.Step };
+        var unknown = Finding.CreateFault(ClusterCauses.Unseen, null, Summary) with
+        {
+            Level = failed.Level, // The endpoint may be the only member, and the failed probes page.
+            Cluster = failed.Cluster,
+            Step = failed.Step,
+        };
         var findings = diagnosis.Findings.Where(f => !IsFailedClusterProbe(f)).Append(unknown);
         return diagnosis with
         {

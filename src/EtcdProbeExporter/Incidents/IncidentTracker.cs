@@ -144,18 +144,29 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 Ended = recovered.At,
                 EndedBy = recoveryText ?? "all faults cleared",
                 DurationSeconds = recovered.Age,
-                Cost = GetFinalCost(incident),
+                Cost = GetFinalCost(incident, state),
             };
         }
 
         return next with { Incident = incident, Recovered = recovered, HealthyDuration = healthyDuration, RecoveryText = recoveryText };
     }
 
-    /// <summary>No outage is measured while the cluster is unseen, so a total of zero would claim that there was none.</summary>
-    private static IncidentCost GetFinalCost(Incident incident)
+    /// <summary>No outage is measured while the cluster is unseen. Afterward, its member list is known.</summary>
+    private static IncidentCost GetFinalCost(Incident incident, ClusterState state)
     {
-        var wasUnseen = incident.Faults.Any(fault => fault.Definition == ClusterCauses.Unseen);
-        return wasUnseen && incident.Cost.NotWritableSeconds == 0 ? incident.Cost with { NotWritableSeconds = null } : incident.Cost;
+        var cost = incident.Cost;
+        if (incident.Faults.FirstOrDefault(fault => fault.Definition == ClusterCauses.Unseen) is not { } unseen)
+        {
+            return cost;
+        }
+
+        if (state.View.Voters is [_] && cost.NotWritableSeconds is { } measured)
+        {
+            return cost with { NotWritableSeconds = Math.Round(measured + unseen.Seconds, 3) };
+        }
+
+        // The other members may have been down too, so a total of zero would claim too much.
+        return cost.NotWritableSeconds == 0 ? cost with { NotWritableSeconds = null } : cost;
     }
 
     /// <summary>Returns the text of the event that ended the incident, or null if there is none yet.</summary>
@@ -434,7 +445,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 TimeAsCause = isCause ? time : default,
             };
         });
-        var momentary = GetMomentaryFindings(state).Select(f => new Fault
+        var momentary = GetMomentaryFindings(state, diagnosis.Memory.Interval).Select(f => new Fault
         {
             Alert = f.Runbook,
             Endpoint = null,
@@ -452,7 +463,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     }
 
     /// <summary>A violation or a rollback is a fault only in the evaluation that detects it, so it keeps no incident open.</summary>
-    private static IEnumerable<Finding> GetMomentaryFindings(ClusterState state)
+    private static IEnumerable<Finding> GetMomentaryFindings(ClusterState state, TimeSpan probeInterval)
     {
         foreach (var violation in state.Changes.Violations)
         {
@@ -461,7 +472,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
         if (state.Changes.Restore is { IsRollback: true } rollback)
         {
-            yield return RestoreFinding.Create(new RecordedRestore(state.TakenAt, rollback));
+            yield return RestoreFinding.Create(new RecordedRestore(state.TakenAt, rollback), state, probeInterval);
         }
     }
 

@@ -25,7 +25,7 @@ public sealed class UnseenClusterTests
         var check = await ExporterProcess.RunAsync(["check", .. flags, "--fail-on", "critical"]);
 
         check.ExitCode.Should().Be(1);
-        check.Output.Should().ContainAll("is down", Unknown, "another node").And.NotContainAny("NOT WRITABLE", "CRITICAL", Outage);
+        check.Output.Should().ContainAll("is down", Unknown, "another node", "CRITICAL").And.NotContainAny("NOT WRITABLE", Outage);
         (await exporter.GetPageAsync("/")).Should().ContainAll(Unknown, "another node").And.NotContainAny(Outage, "Cluster not writable");
         (await exporter.GetPageAsync("/api/v1/status")).Should().MatchRegex("\"writable\": ?null");
 
@@ -49,5 +49,21 @@ public sealed class UnseenClusterTests
         (await exporter.GetFindingsAsync()).Should().ContainMatch($"*{Outage}*").And.NotContainMatch($"*{Unknown}*");
         (await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--discover"])).Output.Should().Contain("NOT WRITABLE");
         (await ExporterProcess.RunAsync(["check", "--endpoints", local.Endpoint])).Output.Should().Contain("NOT WRITABLE");
+    }
+
+    [EtcdFact]
+    public async Task Only_member_that_was_down_at_the_start_leaves_a_critical_incident_with_an_outage()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        await etcd.Members[0].KillAsync();
+        await using var exporter = await ExporterProcess.StartAsync(etcd, ExporterProcess.LongTimeout, "--discover");
+        await exporter.EventuallyAsync(s => s.Attempts(etcd.Members[0], "put") >= 5, "the outage has lasted for several seconds");
+        (await exporter.GetFindingsAsync()).Should().ContainMatch($"critical *{Unknown}*");
+
+        etcd.Members[0].Start();
+
+        var incident = await IncidentQueries.WaitUntilEndedAsync(exporter);
+        incident.Faults.Should().Contain(fault => fault.Level == "critical");
+        incident.Cost.NotWritableSeconds.Should().BeGreaterThan(1);
     }
 }

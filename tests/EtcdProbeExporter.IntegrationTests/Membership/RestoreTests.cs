@@ -63,7 +63,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
         after.Violations.Should().Be(0, exporter.Log);
         recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
         using var page = await exporter.GetAsync("/");
-        (await page.Content.ReadAsStringAsync()).Should().Contain(bumpRevision ? "new raft log at" : "its revision went back");
+        (await page.Content.ReadAsStringAsync()).Should().Contain(bumpRevision ? "new raft log at" : "revision went back from");
         after.ClusterMetric("rollbacks_total").Should().Be(bumpRevision ? 0 : 1);
     }
 

@@ -1,9 +1,11 @@
+using System.Diagnostics;
 using System.Net;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Load;
+using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 using Xunit.Abstractions;
 
@@ -43,8 +45,8 @@ public sealed class RollbackTests(ITestOutputHelper output)
         await ClusterRestore.RestartEmptyAsync(etcd);
 
         await exporter.EventuallyAsync(s => s.ClusterMetric("rollbacks_total") == 1, "the rollback is counted");
-        var incident = await IncidentQueries.WaitUntilEndedAsync(exporter, i => i.Sentence.Contains("lost data", StringComparison.Ordinal));
-        incident.Sentence.Should().MatchRegex(@"^The cluster lost data: its revision went back from \d{3} to \d+\.");
+        var incident = await IncidentQueries.WaitUntilEndedAsync(exporter, i => i.Sentence.Contains("went back", StringComparison.Ordinal));
+        incident.Sentence.Should().MatchRegex(@"^The cluster's revision went back from \d{3} to \d+\.");
         incident.Timeline.Select(entry => entry.Text).Should().ContainMatch("*revision went back*").And.NotContainMatch("*snapshot*");
         (await exporter.GetFindingsAsync()).Should().ContainMatch("critical EtcdDataRolledBack: *").And.NotContainMatch("*EtcdLease*");
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
@@ -81,6 +83,86 @@ public sealed class RollbackTests(ITestOutputHelper output)
         etcd.Members[2].Start();
         await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  rolled_back", "the step addresses the rollback");
         (await exporter.ScrapeAsync()).ClusterMetric("rollbacks_total").Should().Be(1);
+    }
+
+    [EtcdTheory("prometheus", "victoria-metrics", "prometheus-alertmanager")]
+    [InlineData(false, AcceleratedRules.MinimalSet)]
+    [InlineData(true, AcceleratedRules.FullSet)]
+    public async Task Cluster_that_returns_empty_together_with_its_exporter_sends_a_page(bool useVictoriaMetrics, string ruleSet)
+    {
+        var options = new AlertingOptions { UseVictoriaMetrics = useVictoriaMetrics, RuleSet = ruleSet };
+        await using var stack = await AlertingStack.StartAsync(await StartWithDataAsync(members: 1), output.WriteLine, options);
+        stack.Receiver.GetDeliveredNames("pager").Should().NotContain("EtcdDataRolledBack");
+
+        var faultStartedAt = Stopwatch.GetTimestamp();
+        await stack.RestartExporterAsync(whileStopped: () => ClusterRestore.RestartEmptyAsync(stack.Etcd));
+
+        await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdDataRolledBack");
+    }
+
+    [EtcdTheory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public async Task Recent_volume_snapshot_on_every_member_is_one_rollback(int members)
+    {
+        await using var etcd = await StartWithDataAsync(members);
+        await RestartAllAsync(etcd, directory => RunningProcess.RunAsync("cp", ["-a", directory, $"{directory}.old"]));
+        await BulkKeys.PutRepeatedlyAsync(etcd.Members[0], "key", times: 100);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+
+        await RestartAllAsync(etcd, directory =>
+        {
+            Directory.Delete(directory, recursive: true);
+            Directory.Move($"{directory}.old", directory);
+            return Task.CompletedTask;
+        });
+
+        await AssertOneRollbackAsync(etcd, exporter);
+    }
+
+    [EtcdFact]
+    public async Task First_member_that_starts_empty_and_alone_is_not_joined_by_the_others()
+    {
+        await using var etcd = await StartWithDataAsync(members: 1);
+        var first = etcd.Members[0];
+        var second = await etcd.AddVoterAsync(await etcd.CreateNodeAsync());
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"{first.Endpoint},{second.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+        await exporter.EventuallyAsync(s => s.ClusterMetric("members_healthy") == 2, "both members are healthy");
+
+        await Task.WhenAll(first.KillAsync(), second.KillAsync());
+        Directory.Delete(etcd.GetDataDirectory(first), recursive: true);
+        first.Start();
+
+        await AssertOneRollbackAsync(etcd, exporter);
+        await Condition.EventuallyAsync(
+            () => exporter.GetPageAsync("/"),
+            page => page.Contains("Do not start, add or replace", StringComparison.Ordinal),
+            Condition.Deadline,
+            "the step keeps the old data");
+    }
+
+    private static async Task RestartAllAsync(EtcdCluster etcd, Func<string, Task> changeDataDirectory)
+    {
+        await Task.WhenAll(etcd.Members.Select(member => member.KillAsync()));
+        await Task.WhenAll(etcd.Members.Select(etcd.GetDataDirectory).Select(changeDataDirectory));
+        foreach (var member in etcd.Members)
+        {
+            member.Start();
+        }
+
+        await etcd.WaitForLeaderAsync();
+    }
+
+    private static async Task AssertOneRollbackAsync(EtcdCluster etcd, ExporterProcess exporter)
+    {
+        var member = etcd.Members[0];
+        var counted = await exporter.EventuallyAsync(s => s.ClusterMetric("rollbacks_total") > 0, "the rollback is counted");
+        var later = await exporter.EventuallyAsync(s => s.Attempts(member, "get") >= counted.Attempts(member, "get") + 5, "reads continue");
+
+        later.ClusterMetric("rollbacks_total").Should().Be(1);
+        later.Violations.Should().Be(0, exporter.Log);
+        later.ClusterMetric("split_brain", ("state", "confirmed")).Should().Be(0);
     }
 
     private static async Task<EtcdCluster> StartWithDataAsync(int members)

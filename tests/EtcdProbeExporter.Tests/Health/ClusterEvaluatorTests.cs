@@ -33,7 +33,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
         _sequence.Evaluate(1, (1, 1, 2, 270), (2, 2, 2, 270), (3, 2, 2, 270));
         var state = _sequence.Evaluate(1, (1, 1, 2, 270), (2, 2, 2, 270), (3, 2, 2, 270));
 
-        ClusterFindings.Evaluate(state, Thresholds.Default).Should().ContainSingle(f => f.Runbook == "EtcdStaleLeader")
+        ClusterFindings.Evaluate(state, DiagnosisMemory.None).Should().ContainSingle(f => f.Runbook == "EtcdStaleLeader")
             .Which.Text.Should().Mention("m1:2379", "term 2", "m2:2379", "later term");
     }
 
@@ -104,7 +104,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
         _sequence.ReportResult(_sequence.CreatePut(revision: 270));
         _sequence.ReportResult(_sequence.CreateGet(revision: 269, delaySeconds: 0.5));
 
-        var state = _sequence.Evaluate(1, (1, 1, 7, 270));
+        var state = _sequence.Evaluate(1, (1, 1, 7, 270), (2, 1, 7, 270));
 
         state.SplitBrain.State.Should().Be(SplitBrainState.Confirmed);
         state.SplitBrain.Evidence.Should().Mention("linearizable read", "m1", "revision 269");
@@ -147,7 +147,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
         _sequence.ReportResult(stale with { Response = stale.Response! with { Evidence = new KeyEvidence(null, 269) } });
         _sequence.ReportResult(stale with { Operation = ProbeOperation.Put });
 
-        _sequence.Evaluate(1, (1, 1, 7, 270)).Violations.Should().BeEmpty();
+        _sequence.Evaluate(1, (1, 1, 7, 270), (2, 1, 7, 270)).Violations.Should().BeEmpty();
     }
 
     [Fact]

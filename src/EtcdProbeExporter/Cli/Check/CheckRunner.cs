@@ -7,7 +7,6 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
@@ -132,10 +131,8 @@ internal static class CheckRunner
         }
 
         var threshold = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
-
-        // A cluster of which no member was seen may be down, so it passes at no level.
         var findings = reports.SelectMany(report => report.Diagnosis.Findings);
-        return findings.Any(f => f.Level <= threshold || f.Cause == ClusterCauses.Unseen) ? ExitCode.Failure : ExitCode.Success;
+        return findings.Any(f => f.Level <= threshold) ? ExitCode.Failure : ExitCode.Success;
     }
 
     /// <summary>

@@ -92,7 +92,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Whether the step mentions other members or the peer network. A single-member cluster gets a different step.</summary>
     public bool StepAssumesPeers { get; init; }
 
-    /// <summary>Whether the step starts a member, either as its action or after it.</summary>
+    /// <summary>Whether the step starts or adds a member, either as its action or after it.</summary>
     public bool StartsMember { get => field || Action == RemediationAction.Start; init; }
 
     // The text.

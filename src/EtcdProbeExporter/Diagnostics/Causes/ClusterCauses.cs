@@ -12,6 +12,7 @@ internal static class ClusterCauses
         Specificity = Specificity.Consequence,
         Symptom = SymptomKind.Failure,
         StopsWrites = true,
+        StartsMember = true,
     };
 
     public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Investigate)

@@ -27,6 +27,7 @@ internal static partial class EndpointCauses
                 && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
             FormatEvidence = static (_, cluster) => QuorumMessages.DescribeSize(cluster.View),
             StepRunbook = Cause.StartupRunbook,
+            StartsMember = true,
         };
 
     // Members that lose their data and bootstrap again form an empty cluster. This member may then hold the only copy of the data.

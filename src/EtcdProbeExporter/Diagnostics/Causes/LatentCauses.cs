@@ -38,6 +38,7 @@ internal static class LatentCauses
         {
             RequiredEvidence = "An endpoint points to a member that is not in the member list.",
             StepRunbook = Cause.StartupRunbook,
+            StartsMember = true,
         };
 
     public static readonly Cause NeverStarted =

@@ -2,16 +2,16 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 /// <summary>Writes the step for an endpoint that is down or keeps going down, if more is known than its cause says.</summary>
 internal static class UnreachableStep
 {
+    // An exporter that started after the other members lost their data sees the same.
     private const string Unlisted =
-        "Check whether the member at {endpoint} was removed: every listed member has another address. If that was an accident, add it "
-        + "again as the runbook MemberWillNotStart describes. Otherwise, check the address and any proxy behind it.";
+        "Check whether the member at {endpoint} was removed: every listed member has another address. If that was an accident, keep its "
+        + "data, which may be the only copy, and read the runbook MemberWillNotStart. Otherwise, check the address and any proxy behind it.";
 
     private const string Refusing =
         "Check --listen-client-urls of member {member} (ss -ltnp on node {node}), and the firewall. The member is running, but may listen "
@@ -25,11 +25,6 @@ internal static class UnreachableStep
         "Start the members behind {endpoint}: a Kubernetes Service without ready pods refuses connections. "
         + "If they are running, start the proxy or load balancer there.";
 
-    // The members keep their IDs, so raft accepts one with the old log, and its data then mixes with the others' (measured on etcd 3.6).
-    private const string MayHaveOldData =
-        "Start member {member} only if it was restored from the same snapshot as the others. Otherwise, leave it stopped, "
-        + "copy its data directory and follow the runbook EtcdDataRolledBack. It may hold the only copy of the lost writes.";
-
     // Measured on etcd 3.4 to 3.7.
     private const string NoSpaceFailsHealth =
         "The NOSPACE alarm outlasts restarts and makes /health fail. "
@@ -38,11 +33,6 @@ internal static class UnreachableStep
     /// <summary>Returns the template, or null if the cause's own step applies.</summary>
     public static string? Find(Cause cause, CauseContext context)
     {
-        if (cause.StartsMember && !IsProxy(context) && HasMissedRestore(context.Endpoint, context.State))
-        {
-            return MayHaveOldData;
-        }
-
         if (cause == EndpointCauses.Down)
         {
             return FindForDown(context);
@@ -55,17 +45,20 @@ internal static class UnreachableStep
 
         if (cause == EndpointCauses.RefusingClients)
         {
-            return IsProxy(context) ? ProxyDown : Refusing;
+            return IsProxy(context.Endpoint, context.State) ? ProxyDown : Refusing;
         }
 
         var isUnexplained = cause == EndpointCauses.Unreachable || cause == EndpointCauses.DnsNameNotFound;
         return isUnexplained && EndpointCauses.IsUnlisted(context.Endpoint, context.State) ? Unlisted : null;
     }
 
+    public static bool IsProxy(EndpointHealth endpoint, ClusterState state) =>
+        EndpointCauses.IsProxyOrGateway(endpoint) || ClusterMember.IsLoadBalancerAddress(endpoint.Probes.Address, state.View.MemberList);
+
     private static string? FindForDown(CauseContext context)
     {
         var (endpoint, state, memory, _) = context;
-        if (IsProxy(context))
+        if (IsProxy(endpoint, state))
         {
             return state.View.HasEffectiveLeader ? ProxyDown : MembersOrProxyDown;
         }
@@ -78,16 +71,5 @@ internal static class UnreachableStep
         return EndpointCauses.HasProblem(endpoint, ConnectionProblem.HostNotFound)
             ? RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["down_without_dns_record"])
             : null;
-    }
-
-    private static bool IsProxy(CauseContext context) => EndpointCauses.IsProxyOrGateway(context.Endpoint)
-        || ClusterMember.IsLoadBalancerAddress(context.Endpoint.Probes.Address, context.State.View.MemberList);
-
-    /// <summary>Whether the other members restarted with another raft log, and this one has not responded since.</summary>
-    private static bool HasMissedRestore(EndpointHealth endpoint, ClusterState state)
-    {
-        // A watch can succeed without a response, because etcd reuses the revisions of the events that it delivered before a rollback.
-        var requests = endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch);
-        return state.Restores is [.., var restore] && !requests.Any(request => request.LastSuccessAtUtc >= restore.At);
     }
 }

@@ -24,7 +24,7 @@ internal enum Urgency
     /// <summary>Writes or reads fail on the whole cluster, and no other finding explains why.</summary>
     UnexplainedOutage,
 
-    /// <summary>The cluster has lost data. That is reported for an hour, so it must not hide the step for a member that fails.</summary>
+    /// <summary>The revision went back. That is reported for an hour, so it must not hide the step for a member that fails.</summary>
     Rollback,
 
     /// <summary>Slowness that affects clients.</summary>

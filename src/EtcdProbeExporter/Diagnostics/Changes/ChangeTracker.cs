@@ -10,16 +10,16 @@ namespace EtcdProbeExporter.Diagnostics.Changes;
 /// Compares the beginning of a problem with the time before it, and then keeps the result. A problem that returns keeps its baseline,
 /// because the minute before its return would contain its earlier occurrence. The tracker is immutable.
 /// </summary>
-internal sealed record ChangeTracker(Baseline Baseline)
+internal sealed record ChangeTracker(Baseline Baseline, Thresholds Thresholds)
 {
     private const int MaxChanges = 8;
     private const int MaxChangesPerGroup = 3;
 
-    /// <summary>The default warning threshold for fsyncs and commits.</summary>
-    private const double MinAbnormalSeconds = 0.025;
-
     /// <summary>Another change becomes the largest once it is this many times as large, so that the first step is stable.</summary>
     private const int OvertakeFactor = 2;
+
+    /// <summary>The mean from which a latency other than the disk's is abnormal.</summary>
+    private static readonly TimeSpan MinAbnormalLatency = TimeSpan.FromMilliseconds(25);
 
     /// <summary>How long the comparison is updated. Another problem that begins later gets a comparison of its own.</summary>
     private static readonly TimeSpan OnsetLength = TimeSpan.FromMinutes(2);
@@ -57,7 +57,7 @@ internal sealed record ChangeTracker(Baseline Baseline)
     private ImmutableDictionary<ProblemKey, Instant> LastSeen { get; init; } = [];
 
     /// <param name="problem">The most urgent fault or degradation, or else the notice about slow requests. Null if there is none.</param>
-    public static ChangeTracker? Update(ChangeTracker? tracker, Finding? problem, ClusterState state)
+    public static ChangeTracker? Update(ChangeTracker? tracker, Finding? problem, ClusterState state, Thresholds thresholds)
     {
         var now = state.Probes.TakenAt;
         if (problem is null or { Cause: { IsExporterSide: true, Symptom: SymptomKind.None } })
@@ -71,13 +71,9 @@ internal sealed record ChangeTracker(Baseline Baseline)
         var key = ProblemKey.Create(problem);
         var next = tracker is not null && tracker.Covers(key, onset, now)
             ? tracker.Continue(problem, state)
-            : new ChangeTracker(Baseline.Capture(state, onset)) { StartedAt = onset }.Compare(state);
+            : new ChangeTracker(Baseline.Capture(state, onset), thresholds) { StartedAt = onset }.Compare(state);
         return next with { IsFault = problem.IsFault, AffectsClients = key.AffectsClients, LastSeen = next.LastSeen.SetItem(key, now) };
     }
-
-    /// <summary>A latency that has doubled but is still normal points to nothing.</summary>
-    private static bool MayPointToCause(SignalChange change) => change is { IsRise: true, Signal.IsSymptom: false }
-        && (change.Signal.Kind != SignalKind.Mean || change.After >= MinAbnormalSeconds);
 
     private static Instant? GetSampledAt(ClusterState state) => state.Endpoints.Max(endpoint => endpoint.Probes.Metrics?.SampledAt);
 
@@ -166,6 +162,17 @@ internal sealed record ChangeTracker(Baseline Baseline)
             .Where(MayPointToCause);
         return candidates.MaxBy(change => change.Factor * (change.Signal == Largest ? OvertakeFactor : 1))?.Signal;
     }
+
+    /// <summary>A latency that has doubled but is still normal points to nothing.</summary>
+    private bool MayPointToCause(SignalChange change) => change is { IsRise: true, Signal.IsSymptom: false }
+        && (change.Signal.Kind != SignalKind.Mean || change.After >= GetAbnormalLatency(change.Signal).TotalSeconds);
+
+    private TimeSpan GetAbnormalLatency(Signal signal) => signal.Series switch
+    {
+        "etcd_disk_wal_fsync_duration_seconds" => Thresholds.WalFsync.Threshold.Warning,
+        "etcd_disk_backend_commit_duration_seconds" => Thresholds.BackendCommit.Threshold.Warning,
+        _ => MinAbnormalLatency,
+    };
 
     private sealed record MemberChange(string Name, SignalChange Change, SignalHistory History);
 

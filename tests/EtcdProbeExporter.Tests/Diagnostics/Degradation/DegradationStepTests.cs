@@ -88,6 +88,22 @@ public sealed class DegradationStepTests
             .And.NotContainAny("log output", "Watch requests");
     }
 
+    [Theory]
+    [InlineData(0.025, true)]
+    [InlineData(0.1, false)]
+    public void Undetermined_step_starts_from_fsyncs_only_above_the_configured_threshold(double threshold, bool isLead)
+    {
+        const string Fsync = "mean WAL fsync";
+        var cluster = new SimulatedCluster(Healthy.With(Fsync, 0.002), Healthy, Healthy)
+        {
+            Thresholds = new(new Dictionary<string, double> { ["EtcdWalFsyncSlow.ticket"] = threshold }),
+        };
+
+        var diagnosis = cluster.Run(30, new SimulatedMember(2, 2).With(Fsync, 0.05), new(2, 2), new(2, 2))[^1];
+
+        diagnosis.FirstStep!.Text.Contains(Fsync, StringComparison.Ordinal).Should().Be(isLead);
+    }
+
     [Fact]
     public void Undetermined_step_keeps_its_signal_while_another_is_only_somewhat_larger()
     {

@@ -36,13 +36,21 @@ internal sealed record SimulatedMember(double Put = 0.002, double Get = 0.001, d
     {
         var values = Signals.Series.Select(series => Signals.All.FirstOrDefault(signal => signal.Series == series) switch
         {
-            null => 0,
+            null => previous is null ? 0 : previous[series] + GetFsyncIncrease(series),
             { Kind: SignalKind.Level or SignalKind.Identity } signal => SignalValues.GetValueOrDefault(signal.Name),
             var signal => previous is null ? 0
                 : previous[series] + (SignalValues.GetValueOrDefault(signal.Name) * (now - previous.At).TotalSeconds),
         });
         return new SignalReading(now, [.. values], Metrics.Uptime);
     }
+
+    /// <summary>Each reading adds 100 fsyncs, if their mean is set.</summary>
+    private double GetFsyncIncrease(string series) => (series, SignalValues.GetValueOrDefault("mean WAL fsync")) switch
+    {
+        ("etcd_disk_wal_fsync_duration_seconds_sum", var mean) => 100 * mean,
+        ("etcd_disk_wal_fsync_duration_seconds_count", > 0) => 100,
+        _ => 0,
+    };
 
     public ProbeResult Probe(ProbeOperation operation, Instant endedAt)
     {

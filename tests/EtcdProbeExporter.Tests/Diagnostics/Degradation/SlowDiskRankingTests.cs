@@ -34,7 +34,7 @@ public sealed class SlowDiskRankingTests
 
     [Theory]
     [InlineData(0.8, "slow_disk", "WAL fsync is slow")]
-    [InlineData(0.2, "rolled_back", "The cluster lost data")]
+    [InlineData(0.2, "rolled_back", "The cluster's revision went back")]
     public void Disk_precedes_a_rollback_only_if_it_is_critical(double fsync, string cause, string headline)
     {
         RollBack();
@@ -43,7 +43,7 @@ public sealed class SlowDiskRankingTests
 
         diagnosis.FirstStep!.Cause.Name.Should().Be(cause);
         AlertDiagnosis.Create(diagnosis)!.Text.Should().StartWith(headline);
-        StatusWording.AddDataEvidence(_cluster.Incident!.Sentence, diagnosis).Should().StartWith(headline).And.Contain("lost data");
+        StatusWording.AddDataEvidence(_cluster.Incident!.Sentence, diagnosis).Should().StartWith(headline).And.Contain("went back");
     }
 
     [Fact]

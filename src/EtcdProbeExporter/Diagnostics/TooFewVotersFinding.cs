@@ -7,13 +7,15 @@ using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>Reports a cluster with two voting members. That is only a note, unless the exporter saw the cluster shrink.</summary>
-internal static class TwoVotersFinding
+/// <summary>Reports a cluster that has shrunk to one or two voting members. One that always had two gets only a note.</summary>
+internal static class TooFewVotersFinding
 {
-    private const string Summary = "the cluster has two voting members, so the failure of either one stops all writes";
+    private const string OneVoter = "the cluster has one voting member, so its failure stops all writes";
+
+    private const string TwoVoters = "the cluster has two voting members, so the failure of either one stops all writes";
 
     private const string Step =
-        "Add a third voting member, as the runbook MemberWillNotStart describes, and restart no other member until then. "
+        "Add voting members until there are three, as the runbook MemberWillNotStart describes, and restart no other member until then. "
         + "If the removal was not intended, find what ran etcdctl member remove, such as a pod's stop hook.";
 
     /// <summary>After this time, the smaller size counts as intended. EtcdFaultToleranceExhausted looks back as far.</summary>
@@ -21,7 +23,7 @@ internal static class TwoVotersFinding
 
     public static IEnumerable<Finding> Evaluate(ClusterState state, LargerMembership? earlier)
     {
-        if (state.View is not { Voters: { Count: 2 } voters, Mismatch.NeverStarted.Count: 0 })
+        if (state.View is not { Voters: { Count: 1 or 2 } voters, Mismatch.NeverStarted.Count: 0 })
         {
             return [];
         }
@@ -29,16 +31,16 @@ internal static class TwoVotersFinding
         var now = state.Probes.TakenAt;
         if (earlier is null || earlier.ClusterId != state.View.MainClusterId || now - earlier.SeenAt > ReportingDuration)
         {
-            var advice = "If a third was removed by accident, add it again as the runbook MemberWillNotStart describes";
-            return [Finding.CreateNote(AlertCatalog.FaultToleranceExhausted, null, $"{Summary}. {advice}")];
+            var advice = "If a third was removed by accident, keep its data and read the runbook MemberWillNotStart";
+            return voters.Count == 1 ? [] : [Finding.CreateNote(AlertCatalog.FaultToleranceExhausted, null, $"{TwoVoters}. {advice}")];
         }
 
         var removed = earlier.Members.Where(member => !member.IsLearner && voters.All(voter => voter.Member.Id != member.Id));
         var names = DisplayFormat.JoinNames([.. removed.Select(member => MemberNames.Format(member.Id, earlier.Members))]);
-        var summary = $"since the removal of {names}, {Summary}";
+        var summary = $"since the removal of {names}, {(voters.Count == 1 ? OneVoter : TwoVoters)}";
 
         // Replacing a member also begins with its removal.
-        if (now - earlier.SeenAt < Cause.JoinDuration)
+        if (now - earlier.SeenAt < Cause.JoinDuration && !OldDataGuard.HasShrunkWithRestore(state, earlier))
         {
             return [Finding.CreatePendingNote(AlertCatalog.FaultToleranceExhausted, null, summary) with { NoticeAdvice = Step }];
         }

@@ -1,0 +1,67 @@
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// Keeps every step from bringing a member with the old data into a cluster that was emptied or restored. Adding or replacing that member
+/// discards what may be the only copy. Starting it mixes its data with the others', because the members keep their IDs (measured on etcd
+/// 3.6).
+/// </summary>
+internal static class OldDataGuard
+{
+    private const string StartOnlyIfRestored =
+        "Start member {member} only if it was restored from the same snapshot as the others. Otherwise, leave it stopped, "
+        + "copy its data directory and follow the runbook EtcdDataRolledBack. It may hold the only copy of the old data.";
+
+    private const string KeepOldData =
+        "Do not start, add or replace a member that still has its data from before the rollback or restore. It may hold the only copy. "
+        + "Copy its data directory, and follow the runbook EtcdDataRolledBack.";
+
+    /// <summary>Returns the action and the template that replace those of the cause, or null if its step is safe.</summary>
+    /// <param name="endpoint">The endpoint of the finding, or null for the whole cluster.</param>
+    /// <param name="earlier">See <see cref="DiagnosisMemory.LargerMembership"/>.</param>
+    public static (RemediationAction Action, string Template)? FindSafeStep(
+        Cause cause, EndpointHealth? endpoint, ClusterState state, LargerMembership? earlier)
+    {
+        if (state.Restores is not [.., var restore] || cause is { StartsMember: false, Action: not RemediationAction.Replace })
+        {
+            return null;
+        }
+
+        if (cause.Action == RemediationAction.Start && endpoint is not null && !UnreachableStep.IsProxy(endpoint, state))
+        {
+            return HasMissed(restore, endpoint) ? (RemediationAction.Start, StartOnlyIfRestored) : null;
+        }
+
+        // A member whose data differs soon after a restore was likely started with the old data.
+        var mayReplaceOldData = cause.Action == RemediationAction.Replace && state.TakenAt - restore.At < ClusterFindings.ReportingDuration;
+
+        // Discovery drops the endpoints of the members that the new cluster does not list.
+        var isMemberMissing = HasShrunkWithRestore(state, earlier)
+            || state.Endpoints.Any(member => !UnreachableStep.IsProxy(member, state) && HasMissed(restore, member));
+        return mayReplaceOldData || isMemberMissing ? (RemediationAction.Investigate, KeepOldData) : null;
+    }
+
+    /// <summary>Whether the cluster lost members when it was emptied or restored, as when kubeadm's first member starts empty.</summary>
+    public static bool HasShrunkWithRestore(ClusterState state, LargerMembership? earlier)
+    {
+        if (earlier is null || state.Restores is not [.., var restore] || state.View.Voters is not { Count: <= 2 })
+        {
+            return false;
+        }
+
+        // The new member list can arrive after the responses that show the restore.
+        var shrunkAt = state.TakenAt - (state.Probes.TakenAt - earlier.SeenAt);
+        return shrunkAt < restore.At + ClusterState.MembershipChangeDuration;
+    }
+
+    /// <summary>Whether the endpoint has not responded since the restore.</summary>
+    private static bool HasMissed(RecordedRestore restore, EndpointHealth endpoint)
+    {
+        // A watch can succeed without a response, because etcd reuses the revisions of the events that it delivered before a rollback.
+        var requests = endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch);
+        return !requests.Any(request => request.LastSuccessAtUtc >= restore.At);
+    }
+}
