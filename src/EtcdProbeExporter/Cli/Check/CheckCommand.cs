@@ -27,21 +27,27 @@ internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Gro
         """;
 
     public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => context.RunHostedAsync(
-        (loaded, environment, token) =>
+        async (loaded, environment, token) =>
         {
             context.Warn(loaded.Warnings);
             if (loaded.Configuration.Clusters.Count == 0)
             {
-                return Task.FromResult(context.Fail($"{loaded.Configuration.Shard} has no clusters to check", ExitCode.Usage));
+                return context.Fail($"{loaded.Configuration.Shard} has no clusters to check", ExitCode.Usage);
             }
 
             if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputExplicit: true, Output: CheckOutput.Table })
             {
-                environment.Error.Write(FormatWriteNotice(loaded.Configuration.Clusters));
+                await environment.Error.WriteAsync(FormatWriteNotice(loaded.Configuration.Clusters));
             }
 
-            return context.Check(
+            var exitCode = await context.Check(
                 loaded with { CommandLineUser = AuthSettings.FromFlags(context.Flags, context.Errors) }, environment, token);
+            if (exitCode == ExitCode.Failure)
+            {
+                DefaultEndpointHint.Write(context);
+            }
+
+            return exitCode;
         },
         cancellationToken);
 
