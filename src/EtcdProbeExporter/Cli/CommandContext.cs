@@ -81,10 +81,16 @@ internal sealed record CommandContext(ParsedCommandLine Arguments, CliEnvironmen
             return ReportErrors(ExitCode.Failure); // This is not a usage error, because DNS may work on the next start.
         }
 
-        var limitError = OpenFileLimit.Validate(Environment.OpenFileLimit, configuration.Clusters.Sum(cluster => cluster.Endpoints.Count));
-        var initial =
-            new LoadedConfiguration(configuration, () => discovery.AddEndpointsAsync(loader.Reload(), cancellationToken), loaded.Warnings);
-        return limitError is null ? await command(initial, Environment, cancellationToken) : Fail(limitError, ExitCode.Usage);
+        var resources = new ResourceValidator(Environment.OpenFileLimit, configuration.Journal);
+        if (resources.Validate(configuration) is { } error)
+        {
+            return Fail(error, ExitCode.Usage);
+        }
+
+        return await command(new LoadedConfiguration(configuration, ReloadAsync, loaded.Warnings), Environment, cancellationToken);
+
+        async Task<ConfigurationResult> ReloadAsync() =>
+            resources.ValidateReload(await discovery.AddEndpointsAsync(loader.Reload(), cancellationToken));
     }
 }
 

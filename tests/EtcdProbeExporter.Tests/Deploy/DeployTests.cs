@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Cli;
 using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Deploy;
@@ -71,6 +73,15 @@ public sealed class DeployTests
             .Select(m => $"/{m.Groups[1].Value}/").Distinct().ToList();
 
         outputDirectories.Should().HaveCount(2).And.BeSubsetOf(ignored);
+    }
+
+    [Fact]
+    public void Service_may_open_enough_files_for_the_largest_supported_fleet()
+    {
+        var unit = File.ReadAllText(Path.Combine(DeployDirectory, "debian/etcd-probe-exporter.service"));
+        var limit = int.Parse(Regex.Match(unit, @"(?m)^LimitNOFILE=(\d+)$").Groups[1].Value, CultureInfo.InvariantCulture);
+
+        OpenFileLimit.Validate(limit, endpoints: 2000).Should().BeNull();
     }
 
     [Fact]
