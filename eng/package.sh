@@ -6,6 +6,7 @@
 # host architecture. If REGISTRY is set, as in registry.example.com/team, the chart and the manifests pull the image from there.
 # Each native binary takes two to three minutes. One built on Ubuntu 24.04 needs a newer glibc than the releases, which use Debian 12.
 # The SBOM covers the NuGet packages and the .NET runtime, but not the base image.
+# Debian requires a maintainer's address. DEBEMAIL sets it, and the default is a reserved name that receives no mail (RFC 2606).
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -68,7 +69,9 @@ debian_package() {
   install -D -m 644 "$from/$name.default" "$tree/etc/default/$name"
   install -D -m 644 "$from/clusters.yml" "$tree/etc/$name/clusters.yml"
   install -D -m 644 "$from/$name.bash" "$tree/usr/share/bash-completion/completions/$name"
-  install -D -m 644 "$root/LICENSE" "$tree/usr/share/doc/$name/copyright"
+  install -D -m 644 "$root/rules/etcd-functions.sh" "$tree/usr/share/$name/etcd-functions.sh"
+  install -D -m 644 "$from/lintian-overrides" "$tree/usr/share/lintian/overrides/$name"
+  install -D -m 644 "$from/copyright" "$tree/usr/share/doc/$name/copyright"
   install -d "$tree/usr/share/man/man1" "$tree/DEBIAN"
   gzip -9n <"$from/$name.1" >"$tree/usr/share/man/man1/$name.1.gz"
   gzip -9n <"$root/CHANGELOG.md" >"$tree/usr/share/doc/$name/changelog.gz"
@@ -83,7 +86,7 @@ debian_package() {
 Package: $name
 Version: ${version/-/\~}
 Architecture: $2
-Maintainer: The EtcdProbeExporter authors
+Maintainer: The EtcdProbeExporter authors <${DEBEMAIL:-noreply@$name.invalid}>
 Installed-Size: $(du -sk --apparent-size "$tree" | cut -f 1)
 Depends: adduser, libc6 (>= $libc), libssl3
 Recommends: ca-certificates

@@ -164,9 +164,13 @@ run_service() {
     exec setpriv --reuid "$1" --regid "$1" --init-groups --no-new-privs $(eval echo "$(sed -n s/^ExecStart=//p "$0")")' "$unit" "$name"
 }
 
+check_functions() { cmp "$root/rules/etcd-functions.sh" "$1" || die "$1 must hold the runbooks' shell functions"; }
+
 log_step "binary archive and rules archive"
 tar -xf "$packages/$name-$version.linux-$architecture.tar.gz" -C "$system/opt"
 install "$system/opt/$name"-*/"$name" "$system/usr/local/bin/"
+check_functions "$system/opt/$name"-*/rules/etcd-functions.sh
+check_functions "scraping/$name-$version.rules/rules/etcd-functions.sh"
 cp -r web "$system/opt/web"
 chmod 644 "$system/opt/web/server.key"
 in_chroot "$name" --version | grep -F "$name $version (" || die "--version does not report $version"
@@ -259,7 +263,6 @@ clusters: [{ name: kept, endpoints: [$1], probe: { interval: 1s } }]
 journal: { file: /var/lib/$name/journal }
 C
   sed -i "s/^ARGS=\"/&--web.listen-address=127.0.0.1:$web /" "$system/etc/default/$name"
-  in_chroot install -d -o "$name" -g "$name" -m 750 "/var/lib/$name" # systemd does this for StateDirectory.
 }
 check_permissions() {
   [ "$(in_chroot stat -c '%U:%G %a' "/etc/$name")" = "root:$name 750" ] || die "/etc/$name must have owner root:$name and mode 750"
@@ -267,6 +270,7 @@ check_permissions() {
 
 log_step "Debian package: upgrade from $old_version"
 in_chroot dpkg --install /tmp/old.deb
+in_chroot install -d -o "$name" -g "$name" -m 750 "/var/lib/$name" # systemd does this for StateDirectory.
 # An endpoint without a member opens an incident, which the new version must restore from the journal.
 configure_service "$endpoints,127.0.0.1:$(free_port 12377)"
 read_incident() {
@@ -298,7 +302,9 @@ in_chroot dpkg --install /tmp/new.deb
 ! in_chroot "$name" check-config --config.file "$configuration" 2>/dev/null \
   || die "the sample configuration must not list endpoints, or the service would probe them"
 check_permissions
+check_functions "$system/usr/share/$name/etcd-functions.sh"
 configure_service "$endpoints"
+in_chroot "$name" check-config --config.file "$configuration" >/dev/null || die "check-config must pass before the first start"
 run_service check_plain_scrape
 
 log_step "Debian package: TLS and basic auth"
