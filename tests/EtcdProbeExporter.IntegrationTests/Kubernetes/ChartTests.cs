@@ -20,7 +20,8 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     private const string FirstStableRevision = "db5184d9";
     private const string SecondStableRevision = "15a70532";
     private const string ThirdStableRevision = "f4a12430";
-    private const string PreviousRevision = "21e9f8f0";
+    private const string FourthStableRevision = "21e9f8f0";
+    private const string PreviousRevision = "52f5758d";
 
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
@@ -42,9 +43,13 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public Task Every_workload_of_the_1_2_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
         UpgradeEveryWorkloadAsync(ThirdStableRevision, "1.2.0");
 
-    [ReleasedChartFact(PreviousRevision)]
+    [ReleasedChartFact(FourthStableRevision)]
     public Task Every_workload_of_the_1_3_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(PreviousRevision, "1.3.0");
+        UpgradeEveryWorkloadAsync(FourthStableRevision, "1.3.0");
+
+    [ReleasedChartFact(PreviousRevision)]
+    public Task Every_workload_of_the_1_4_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
+        UpgradeEveryWorkloadAsync(PreviousRevision, "1.4.0");
 
     /// <summary>
     /// The API server rejects an upgrade that changes a selector or a claim template, so neither may depend on the version. With

@@ -18,7 +18,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
-    private const string PreviousRelease = "21e9f8f0";
+    private const string PreviousRelease = "52f5758d";
 
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
@@ -138,13 +138,13 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         var alerts = await RecordingReplay.RunAsync(
             Deployment.OneExporter.SelectSeries(recording), recording.Duration, RecordingReplay.GetFullRules(_directory.FullName));
 
-        if (!row.PagedInEarlierReleases)
+        if (row.Page is null)
         {
             alerts.Should().NotContain(alert => alert.Pages);
         }
         else
         {
-            alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page!.DeadlineSeconds);
+            alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page.DeadlineSeconds);
         }
     }
 

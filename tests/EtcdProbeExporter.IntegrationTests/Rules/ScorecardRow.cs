@@ -166,7 +166,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>The alert that must page with rules/minimal.yml.</summary>
     public string? MinimalPage { get; init; } = Page?.Alert;
 
-    /// <summary>Whether the scenario also pages with an older exporter or older rules.</summary>
+    /// <summary>Whether the scenario also pages with an older exporter.</summary>
     public bool PagedInEarlierReleases { get; init; } = Page is not null;
 
     public string? MustWarn { get; init; }

@@ -26,6 +26,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("15a70532", false)]
     [InlineData("f4a12430", true)]
     [InlineData("21e9f8f0", true)]
+    [InlineData("52f5758d", true)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded)
     {
         System.IO.File.Copy(
