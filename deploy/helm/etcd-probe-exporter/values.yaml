@@ -94,7 +94,7 @@ image:
   registry: ""
   repository: etcd-probe-exporter
   # Defaults to the chart's appVersion. If the tag names an older release, the chart omits the defaults that this release lacks, and rejects
-  # values that need a newer one. It takes 0.1.0 to be revision 766ca31f, the last with that version.
+  # values that need a newer one. The tag 0.1.0 stands for the last build with that version.
   tag: ""
   # Selects the image instead of the tag. Set the tag to the image's version too, so that the chart knows which settings it accepts.
   digest: ""

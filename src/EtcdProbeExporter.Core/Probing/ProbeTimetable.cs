@@ -8,8 +8,7 @@ namespace EtcdProbeExporter.Probing;
 /// </summary>
 /// <remarks>
 /// The interval is divided into equal slices, with at least one slice per position. Each slice holds one request of each kind in sequence,
-/// each for a different position. Batching would be cheaper but less accurate: in one run with 300 endpoints at a 1 s interval, ticks 2 ms
-/// apart on one thread used 20% less CPU, but put latency was 1.24 times that of a Go prober.
+/// each for a different position. Batching would use less CPU, but would add to the measured latency.
 /// </remarks>
 /// <param name="endpointCount">
 /// The number of configured endpoints. Their positions start at 1, and discovered endpoints take the following positions.

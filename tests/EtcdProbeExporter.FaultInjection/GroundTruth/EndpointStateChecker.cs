@@ -145,7 +145,7 @@ internal sealed class EndpointStateChecker(TrialData trial)
 
     /// <summary>
     /// Returns whether the effect was observable at the given time. A hung disk becomes observable only when a request waits for it, and
-    /// nothing is written while there is no leader (seed 104, trial 72).
+    /// nothing is written while there is no leader.
     /// </summary>
     private bool IsObservable(FaultEffect effect, TimeSpan from) =>
         !effect.States.Contains(StateSets.WalHung[0]) || !trial.Samples.TryGetValue(effect.Endpoint, out var all) || all.Any(s =>

@@ -80,7 +80,7 @@ public sealed class EndpointStateCheckerTests
             .Should().Be(isCorrect);
     }
 
-    /// <summary>In seeds 104 and 105, clients with a token could write while new logins waited for seconds.</summary>
+    /// <summary>Clients with a token can write while new logins wait for seconds.</summary>
     [Theory]
     [InlineData(ClientSample.LoginTimeoutError, true)]
     [InlineData("", false)]
@@ -88,7 +88,7 @@ public sealed class EndpointStateCheckerTests
         IsAccepted(s => "healthy", [.. CreateWrites(RequestOutcome.TimedOut, 2).Select(s => s with { Error = text })]).Should()
             .Be(isCorrect);
 
-    /// <summary>Regression test for seed 105, trial 3.</summary>
+    /// <summary>An election can drop the writes that were sent through a healthy member.</summary>
     [Theory]
     [InlineData(3UL, true)]
     [InlineData(2UL, false)]

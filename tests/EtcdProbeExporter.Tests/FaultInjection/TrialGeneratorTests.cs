@@ -61,7 +61,7 @@ public sealed class TrialGeneratorTests
             n => 3 * plans.Take(n).Count(p => p.Interval == TrialPlan.DefaultInterval && p.Timeout == TrialPlan.DefaultTimeout) >= n);
     }
 
-    /// <summary>In seed 108, trial 99, a ticket was missed because a partition lasted a third of the time that the alert needs.</summary>
+    /// <summary>A shortened fault would end before its expected alert can fire.</summary>
     [Fact]
     public void Momentary_fault_does_not_shorten_a_concurrent_fault() => Plans.Where(p => p.IsConcurrent).Should().OnlyContain(p =>
         p.Faults.All(f => f.Fault.IsMomentary || p.ConcurrentDuration >= f.Duration));

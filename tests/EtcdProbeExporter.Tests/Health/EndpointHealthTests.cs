@@ -51,7 +51,7 @@ public sealed class EndpointHealthTests
     }
 
     /// <summary>
-    /// Reproduces fault-injection seed 105, trial 3. A read timed out in an election, and every later put timed out on a blocked disk.
+    /// A read times out in an election, and every later put times out on a blocked disk.
     /// </summary>
     [Fact]
     public void Hung_puts_are_reported_when_the_hang_began_with_a_read()
@@ -73,8 +73,8 @@ public sealed class EndpointHealthTests
     }
 
     /// <summary>
-    /// Reproduces fault-injection seed 501, trial 91. A put was dropped in an election one second before the new leader was paused. The
-    /// paused member was misclassified as having a disk stall until its other requests also timed out.
+    /// A put is dropped in an election one second before the new leader is paused. Until its other requests also time out, the paused
+    /// member resembles one with a disk stall.
     /// </summary>
     [Fact]
     public void Backend_stall_is_not_reported_while_status_is_still_in_flight()
@@ -108,7 +108,7 @@ public sealed class EndpointHealthTests
         Evaluate(20.1, put: "17-20!", status: "17-20!").Should().Be("healthy, metrics");
     }
 
-    /// <summary>Reproduces fault-injection seed 120, trial 8, in which many clients wrote during a defragmentation.</summary>
+    /// <summary>Many clients write during a defragmentation.</summary>
     [Theory]
     [InlineData(true, "defragmenting defragmentation, metrics")]
     [InlineData(false, "apply_stalled apply, metrics")]

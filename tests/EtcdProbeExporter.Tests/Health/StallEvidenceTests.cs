@@ -245,8 +245,7 @@ public sealed class StallEvidenceTests
     }
 
     /// <summary>
-    /// Reproduces fault-injection seed 108, trial 62. A member that its peers could not reach caused a disk alert for 20 s after the
-    /// partition.
+    /// A member that its peers could not reach must not cause a disk alert after the partition.
     /// </summary>
     [Theory]
     [InlineData(13, "51 13.5")]

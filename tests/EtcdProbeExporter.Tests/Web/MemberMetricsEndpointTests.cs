@@ -172,8 +172,7 @@ public sealed class MemberMetricsEndpointTests
     }
 
     /// <summary>
-    /// Regression test for fault-injection seed 104, trial 114, in which the body of a 504 response was compressed as a continuation of the
-    /// member's response.
+    /// The body of a 504 response must not be compressed as a continuation of the member's response.
     /// </summary>
     [Fact]
     public async Task Timeout_while_writing_to_a_slow_scraper_aborts_the_connection()

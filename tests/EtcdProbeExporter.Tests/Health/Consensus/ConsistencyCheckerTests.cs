@@ -208,7 +208,7 @@ public sealed class ConsistencyCheckerTests
     }
 
     /// <summary>
-    /// Reproduces fault-injection seed 801, trial 63. Members stayed in this state for 11 seconds while one entry deleted a million keys.
+    /// Members can stay in this state for many seconds while one entry deletes a million keys.
     /// </summary>
     [Theory]
     [InlineData(362, 357)]

@@ -31,8 +31,8 @@ public sealed class FailureToleranceTests
         View(false, [.. Members(3, 0, _ => EndpointState.NoLeader)]).FailureTolerance.Should().Be(1);
 
     /// <summary>
-    /// Reproduces fault-injection seed 401, trial 22. The old leader's WAL hung, and another member's backend hung and blocked its Status.
-    /// The leader was therefore unknown, and the member with the hung WAL was wrongly counted for 18 seconds.
+    /// The old leader's WAL hangs, and another member's hung backend blocks its Status. The leader is therefore unknown, but the member
+    /// with the hung WAL must still not count.
     /// </summary>
     [Fact]
     public void Acknowledged_writes_imply_a_leader_so_a_member_with_a_stalled_wal_does_not_count()

@@ -46,8 +46,7 @@ public sealed class HasLeaderTests
     }
 
     /// <summary>
-    /// Reproduces two fault-injection trials. In seed 821, trial 49, an overloaded host left a follower unresponsive for a second. In seed
-    /// 110, trial 124, the only responding member denied Status.
+    /// An overloaded host can leave a follower unresponsive for a second, and the only responding member can deny Status.
     /// </summary>
     [Theory]
     [InlineData("1dd", true, null)]
