@@ -28,8 +28,8 @@ internal static class DegradationReport
             Invariant($"Trials with a step before the onset: {results.Count(r => r.Score?.HadEarlyStep == true)}. ")
                 + Invariant($"Inconclusive trials, which are not counted: {results.Count(r => r.Score is null)}."),
             "",
-            "| Degradation | Trials | Right | Median time to right | At most one change | Most changes | Changed after right | Wait "
-                + "| Harmful |",
+            "| Degradation | Trials | Right | Median time until right | Trials with at most one change | Most changes in a trial "
+                + "| Trials that changed a right step | Trials that advised waiting | Harmful |",
             "|---|---:|---:|---:|---:|---:|---:|---:|---:|",
             .. trials.GroupBy(t => t.Kind).OrderBy(g => g.Key, StringComparer.OrdinalIgnoreCase).Select(g => FormatRow(g.Key, g)),
             FormatRow("all", trials),

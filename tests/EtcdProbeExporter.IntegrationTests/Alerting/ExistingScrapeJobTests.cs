@@ -23,11 +23,12 @@ public sealed class ExistingScrapeJobTests : IDisposable
         await using var exporter = await ExporterProcess.StartAsync(etcd, "9s");
         var section = (await File.ReadAllTextAsync(Path.Combine(Repository.Root, "README.md"))).Split("## Connect Prometheus")[1];
         var readme = Regex.Match(section, "```yaml\n(.*?)```", RegexOptions.Singleline).Groups[1].Value
+            .Split("  - job_name: kv-members")[0] // The README says to omit this job.
+            .Replace("\"localhost:9093\"", "", StringComparison.Ordinal) // The test must not page through this machine's Alertmanager.
             .Replace("exporter:10379", $"127.0.0.1:{exporter.Port}", StringComparison.Ordinal)
             .Replace("15s", "1s", StringComparison.Ordinal)
-            .Replace("rules/*.rules.yml", $"'{AcceleratedRules.Write(_rules.FullName)}'", StringComparison.Ordinal);
+            .Replace("etcd/*.rules.yml", $"'{AcceleratedRules.Write(_rules.FullName)}'", StringComparison.Ordinal);
         await using var prometheus = await PrometheusProcess.StartAsync($$"""
-            global: { scrape_interval: 1s, evaluation_interval: 1s }
             {{readme}}
               - job_name: etcd
                 static_configs: [{ targets: ['{{string.Join("', '", etcd.Members.Select(m => m.Endpoint))}}'] }]
@@ -37,11 +38,12 @@ public sealed class ExistingScrapeJobTests : IDisposable
             members => members.Count >= 3,
             WaitTimeout,
             "Prometheus scrapes the members and the exporter");
+        var manual = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/prometheus.md"));
         await Condition.EventuallyAsync(
-            () => prometheus.QueryAsync(Regex.Match(section, "```promql\n(.+)").Groups[1].Value + " > 0"),
+            () => prometheus.QueryAsync(Regex.Match(manual, "```promql\n(.+)").Groups[1].Value + " > 0"),
             latencies => latencies.Count == 3,
             WaitTimeout,
-            "the README's query gives the p99 of each endpoint");
+            "the manual's query gives the p99 of each endpoint");
 
         var slow = await etcd.GetFollowerAsync();
         await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));

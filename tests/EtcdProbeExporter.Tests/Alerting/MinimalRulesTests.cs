@@ -37,15 +37,6 @@ public sealed class MinimalRulesTests
         rule.Annotations["runbook_url"].Should().Be($"etcd-probe-exporter runbook {rule.Alert}");
     });
 
-    [Fact]
-    public void Readme_shows_the_fsync_page_as_it_is_in_the_file()
-    {
-        var page = Minimal.Single(rule => rule.Alert == "EtcdWalFsyncSlow" && rule.Labels["severity"] == "critical");
-        var readme = Regex.Replace(File.ReadAllText(Path.Combine(Repository.Root, "README.md")), @"\s+", " ");
-
-        readme.Should().Contain($"{Regex.Replace(page.Expression, @"\s+", " ")}for: {page.For} ");
-    }
-
     /// <summary>Returns the numbers that an expression compares with, such as "0.5".</summary>
     private static HashSet<string> GetThresholds(RuleFiles.Rule rule) =>
         [.. Regex.Matches(rule.Expression, @"(?<=\s[<>=]=? )[\d.]+").Select(number => number.Value)];

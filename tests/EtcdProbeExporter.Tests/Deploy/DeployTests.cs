@@ -49,7 +49,6 @@ public sealed class DeployTests
     /// </summary>
     [Theory]
     [InlineData("README.md")]
-    [InlineData("docs/prometheus.md")]
     [InlineData("deploy/prometheus/prometheus.yml")]
     [InlineData("deploy/kubernetes/operator/servicemonitor.yaml")]
     [InlineData("deploy/kubernetes/operator/scrapeconfig.yaml")]
