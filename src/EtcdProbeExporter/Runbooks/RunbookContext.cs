@@ -38,7 +38,7 @@ internal sealed record RunbookContext
     /// </summary>
     public IReadOnlyList<RunbookMember> Order { get => field ?? []; init; } = [];
 
-    /// <summary>All members and their peer URLs in the format of etcd's <c>--initial-cluster</c> flag, or null if unknown.</summary>
+    /// <summary>The members that are not known to be down, in the format of <c>--initial-cluster</c>, or null if unknown.</summary>
     public string? InitialCluster { get; init; }
 
     /// <summary>Whether the certificate and key paths refer to the exporter's host.</summary>
@@ -113,7 +113,7 @@ internal sealed record RunbookContext
             One = FindSnapshotSource(state),
             Concerned = affected is null ? null : CreateEndpoint(affected, state, exporter),
             Order = GetRollingOrder(state),
-            InitialCluster = FormatInitialCluster(state.View),
+            InitialCluster = FormatInitialCluster(state),
             Exporter = exporter?.ToString().TrimEnd('/'),
             Notice = GetNotice(diagnosis, affected),
         };
@@ -144,15 +144,20 @@ internal sealed record RunbookContext
         .FirstOrDefault();
 
     /// <summary>Returns null unless every member has a unique name and a peer URL.</summary>
-    private static string? FormatInitialCluster(ClusterView view)
+    private static string? FormatInitialCluster(ClusterState state)
     {
+        var view = state.View;
         if (view.MemberList is not { Count: > 0 } members
             || members.Any(m => m.Name.Length == 0 || m.PeerUrls.Count == 0 || MemberNames.IsShared(m.Name, members)))
         {
             return null;
         }
 
-        return string.Join(',', members.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}")));
+        // A restored cluster that lists lost members may never reach a quorum. A member that is not probed stays in the list, or
+        // exporters that each probe one member would each suggest a cluster of one.
+        var probes = state.Endpoints.Select(e => e.Probes).ToLookup(p => view.FindMember(p)?.Id);
+        var survivors = members.Where(m => !probes.Contains(m.Id) || probes[m.Id].Any(p => p.Metadata is not null)).ToList();
+        return survivors.Count == 0 ? null : string.Join(',', survivors.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}")));
     }
 
     private static RunbookEndpoint CreateConfiguredEndpoint(EndpointAddress endpoint, ClusterConfiguration cluster) => new()

@@ -67,6 +67,17 @@ public sealed class RunbookSubstitutionsTests
     public void Context_lists_the_members_with_the_leader_last() => Context.Order.Should().Equal(
         new RunbookMember("m1:2379", "m1", false), new RunbookMember("m3:2379", "m3", false), new RunbookMember("m2:2379", "m2", true));
 
+    [Fact]
+    public void Initial_cluster_omits_a_member_that_is_down_and_keeps_one_that_is_not_probed()
+    {
+        var survivor = TestClusters.Healthy().Endpoints[0].Probes;
+        var members = survivor.Members!.Select(member => member with { PeerUrls = [$"http://{member.Name}:2380"] });
+        var state = TestClusters.CreateState([survivor with { Members = [.. members] }, TestClusters.CreateEndpoint(2, null)]);
+
+        RunbookContext.FromDiagnosis(Diagnosis.Diagnose(state), null, null, null).InitialCluster.Should()
+            .Be("m1=http://m1:2380,m3=http://m3:2380");
+    }
+
     /// <summary>The reader may skip the export line, and some pages have none.</summary>
     [Fact]
     public void Required_variable_is_guarded_even_if_its_value_is_known() =>
