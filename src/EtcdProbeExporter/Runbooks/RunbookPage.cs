@@ -39,7 +39,10 @@ internal static class RunbookPage
         {
             html.Add($"<section class=\"first\">\n<h2>{RunbookSteps.SectionTitle}</h2>\n<p>{step}</p>\n");
             html.AddLiteral("<p><small><a href=\"#diagnosis\">Diagnosis</a> <a href=\"#mitigation\">Mitigation</a>");
-            foreach (var shared in Runbook.All.Where(page => page.Alert is null && step.Contains(page.Name, StringComparison.Ordinal)))
+
+            // A name alone can be an ordinary word, as in "Restore connectivity".
+            var named = Runbook.All.Where(page => page.Alert is null && step.Contains($"runbook {page.Name}", StringComparison.Ordinal));
+            foreach (var shared in named)
             {
                 html.Add($" <a href=\"{shared.Name}{query}\">{shared.Name}</a>");
             }

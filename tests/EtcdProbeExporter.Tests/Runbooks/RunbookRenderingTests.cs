@@ -63,8 +63,10 @@ public sealed class RunbookRenderingTests
 
     [Fact]
     public void First_step_links_to_the_shared_procedure_that_it_names() => RunbookPage.Render(
-        Runbook.Parse("EtcdEndpointDown", ""), new RunbookSubstitutions(new RunbookContext { DoNow = "See MemberWillNotStart." }), "")
-        .Should().Contain("<a href=\"MemberWillNotStart\">").And.NotContain("Platforms");
+        Runbook.Parse("EtcdEndpointDown", ""),
+        new RunbookSubstitutions(new RunbookContext { DoNow = "Restore connectivity, or see the runbook MemberWillNotStart." }),
+        "")
+        .Should().Contain("<a href=\"MemberWillNotStart\">").And.NotContainAny("Platforms", "href=\"Restore");
 
     [Fact]
     public void Only_a_page_that_runs_the_exporter_says_how_to_get_the_command_on_a_node()
