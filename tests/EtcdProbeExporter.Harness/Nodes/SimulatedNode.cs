@@ -95,6 +95,10 @@ internal sealed class SimulatedNode : IAsyncDisposable
 
     public Task StopEtcdAsync() => RunAsync($"{Layout.StopCommand}; while pgrep -x etcd; do sleep 0.1; done");
 
+    /// <summary>Does what a reboot does to an enabled unit: it stops, loses its runtime drop-ins, and is started.</summary>
+    public Task RebootSystemdAsync() =>
+        RunAsync("systemctl stop etcd; rm -rf /run/systemd/system; systemctl daemon-reload; systemctl start --no-block etcd");
+
     /// <summary>Makes the kubelet behave as after a reboot without an API server: it applies no change to a manifest.</summary>
     public Task CutOffKubeletAsync() => RunAsync("touch /run/node/kubelet-cut-off");
 

@@ -24,11 +24,13 @@ install "${0%/*}/systemctl.sh" /run/node/bin/systemctl
 install "${0%/*}/crictl.sh" /run/node/bin/crictl
 install "${0%/*}/journalctl.sh" /run/node/bin/journalctl
 cp "${0%/*}/etcd.service" /run/node/
+install -D -m 644 -t /run/node/usr-share/etcd-probe-exporter "${0%/*}/../../../rules/etcd-functions.sh"
+mount -t overlay -o lowerdir=/run/node/usr-share:/usr/share overlay /usr/share
 
 mount -t overlay -o lowerdir=/etc,upperdir=/run/node/upper,workdir=/run/node/work overlay /etc
 mount -t tmpfs tmpfs /dev/shm # faketime names its semaphores by process ID, which is not unique across nodes.
-mkdir -p /etc/kubernetes /etc/etcd
-for directory in /etc/kubernetes /etc/etcd /var/lib /var/log /var/tmp /srv; do
+for directory in /etc/kubernetes /etc/etcd /etc/systemd/system /var /var/lib /var/log /var/tmp /srv; do
+  mkdir -p "$directory"
   mount -t tmpfs -o mode=755 tmpfs "$directory"
 done
 
@@ -36,6 +38,7 @@ done
 id etcd >/dev/null 2>&1 || useradd --system --user-group --no-log-init --home-dir /var/lib/etcd etcd
 echo '## etcd(1) daemon options' >/etc/default/etcd
 install -d -m 700 -o etcd -g etcd /var/lib/etcd
+cp /run/node/etcd.service /etc/systemd/system/
 
 echo "$name" >/proc/sys/kernel/hostname
 ip link set lo up

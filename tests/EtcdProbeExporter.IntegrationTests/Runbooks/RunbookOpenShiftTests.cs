@@ -26,7 +26,7 @@ public sealed class RunbookOpenShiftTests
     private static string[] HarmlessBlocks =>
     [
         Connect, LogIn, NameMember, ShowSizes, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
-        NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction,
+        NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction, InspectSnapshot, ShowRevisions, CompareOldData,
     ];
 
     [NodeFact]
@@ -92,7 +92,7 @@ public sealed class RunbookOpenShiftTests
             // Loading the functions prints the pointer too, so only the output after the marker counts.
             var result = await cluster.PasteAsync(node, NameMember, RestoreVariables, "echo MARKER", block);
 
-            result.Output.Split("MARKER\n")[^1].Trim().Should().Be(Pointer, "this block was pasted: {0}", block);
+            result.Output.Split("MARKER\n")[^1].Trim().Split('\n').Should().AllBe(Pointer, "this block was pasted: {0}", block);
             result.Succeeded.Should().BeFalse("this block was pasted: {0}", block);
         }
 

@@ -8,10 +8,14 @@ internal static class RunbookProcedures
     public static readonly IReadOnlyList<string> Pages =
     [
         "Platforms", "MemberWillNotStart", "DatabaseSpace", "EtcdQuorumLost", "EtcdCertificateExpiring", "EtcdAlarmNoSpace",
-        "EtcdAlarmCorrupt", "EtcdBackupOld", "EtcdBackupSmall", "OpenShift",
+        "EtcdAlarmCorrupt", "EtcdBackupOld", "EtcdBackupSmall", "OpenShift", "Restore", "ShellFunctions", "EtcdDataRolledBack",
     ];
 
-    public static string Functions => Find("Platforms", "etcd_find() {");
+    public static string Functions => ReadBlocks("Platforms").Single(block => block.EndsWith(".sh", StringComparison.Ordinal));
+
+    public static string PastedFunctions => Find("ShellFunctions", "etcd_find() {");
+
+    public static string Preflight => Find("Platforms", "etcd_preflight");
 
     public static string Connect => Find("Platforms", "ETCDCTL_CACERT=");
 
@@ -43,17 +47,29 @@ internal static class RunbookProcedures
 
     public static string ShowStatus => Find("EtcdQuorumLost", "endpoint status");
 
-    public static string StopForRestore => Find("EtcdQuorumLost", "etcd_stop");
+    public static string PrepareRestore => Find("Restore", "KEY_PREFIX");
 
-    public static string CopyDatabase => Find("EtcdQuorumLost", "install -m 600");
+    public static string StopForRestore => Find("Restore", "etcd_stop");
 
-    public static string RestoreVariables => Find("EtcdQuorumLost", "export INITIAL_CLUSTER");
+    public static string CopyDatabase => Find("Restore", "etcd_copy_database");
 
-    public static string Restore => Find("EtcdQuorumLost", "snapshot restore");
+    public static string InspectSnapshot => Find("Restore", "etcd_inspect");
 
-    public static string VerifyRestore => Find("EtcdQuorumLost", "etcd_ready");
+    public static string RestoreVariables => Find("Restore", "export INITIAL_CLUSTER");
 
-    public static string TestWrite => Find("EtcdQuorumLost", "the cluster accepts writes");
+    public static string Restore => Find("Restore", "etcd_restore");
+
+    public static string VerifyRestore => Find("Restore", "etcd_verify_restore");
+
+    public static string StartApiServer => Find("Restore", "apiserver_start");
+
+    public static string TestWrite => Find("Restore", "the cluster accepts writes");
+
+    public static string ShowRevisions => Find("EtcdDataRolledBack", "endpoint status");
+
+    public static string PutBack => Find("EtcdDataRolledBack", "etcd_put_back");
+
+    public static string CompareOldData => Find("EtcdDataRolledBack", "etcd_inspect");
 
     public static string ShowCertificate => Find("EtcdCertificateExpiring", "s_client");
 

@@ -59,11 +59,11 @@ public sealed class RunbookRestoreTests
         await using var cluster = await NodeCluster.StartWithDefaultsAsync(EtcdRelease.Get("3.4"));
         var node = cluster.Nodes[0];
         await node.RunAsync("etcdctl put known before");
-        await cluster.PasteAsync(node, "ONE=127.0.0.1:2379", SaveSnapshot).SucceedsAsync();
+        await cluster.PasteAsync(node, NameSnapshotSource, "ONE=127.0.0.1:2379", SaveSnapshot).SucceedsAsync();
         await node.RunAsync("""
             etcdctl put known after
             cd /var/tmp
-            mv etcd-*.db snapshot.db
+            mv /var/backups/etcd/etcd-*.db snapshot.db
             head -c 8192 snapshot.db >truncated.db
             sed s/before/BEFORE/ snapshot.db >altered.db
             sha256sum *.db >sums
@@ -74,25 +74,26 @@ public sealed class RunbookRestoreTests
         foreach (var (file, error) in new[] { ("truncated.db", "snapshot missing hash"), ("altered.db", "expected sha256") })
         {
             await cluster.PasteAsync(node, $"SNAPSHOT=/var/tmp/{file}", CheckSnapshot).StopsAsync("STOP: the checksum is wrong");
-            await cluster.PasteAsync(node, $"SNAPSHOT=/var/tmp/{file}", OnlyMember, Restore).StopsAsync(error);
+            await cluster.PasteAsync(node, $"SNAPSHOT=/var/tmp/{file}", RestoreVariables, OnlyMember, Restore).StopsAsync(error);
         }
 
         await cluster.PasteAsync(node, OnlyMember, Restore).StopsAsync("STOP: SNAPSHOT is not a file");
-        await cluster.PasteAsync(node, RestoreVariables, Restore).StopsAsync("--initial-cluster");
-        await node.PasteAsync(string.Join('\n', RestoreVariables, OnlyMember, Restore)).StopsAsync("etcd_find: command not found");
+        await cluster.PasteAsync(node, InspectSnapshot, RestoreVariables, Restore).StopsAsync("STOP: INITIAL_CLUSTER lacks m1=");
+        await node.PasteAsync(string.Join('\n', RestoreVariables, OnlyMember, Restore)).StopsAsync("etcd_restore: command not found");
         (await node.IsEtcdRunningAsync()).Should().BeFalse();
         (await node.RunAsync("cd /var/tmp; sha256sum --quiet -c sums; ls /var/lib/etcd/default")).Should().Be("member\n");
 
-        await cluster.PasteAsync(node, RestoreVariables, OnlyMember, Restore).SucceedsAsync();
+        await cluster.PasteAsync(node, InspectSnapshot, RestoreVariables, OnlyMember, Restore).SucceedsAsync();
         await cluster.WaitUntilServingAsync(node);
-        await cluster.PasteAsync(node, RestoreVariables, VerifyRestore).SucceedsAsync();
+        await cluster.PasteAsync(node, InspectSnapshot, VerifyRestore).SucceedsAsync();
         (await node.RunAsync("etcdctl get known")).Should().Be("known\nbefore\n");
 
         await node.StopEtcdAsync();
         await node.RunAsync("rm -r /var/lib/etcd/default");
         await node.StartEtcdAsync();
         await cluster.WaitUntilServingAsync(node);
-        await cluster.PasteAsync(node, RestoreVariables, VerifyRestore).StopsAsync("0 keys do not match the snapshot");
+        await node.RunAsync("etcdctl put /etcd-probe/cluster value");
+        await cluster.PasteAsync(node, InspectSnapshot, VerifyRestore).StopsAsync("0 keys do not match the snapshot");
     }
 
     [NodeFact(Requirements.Kubernetes)]
@@ -109,13 +110,12 @@ public sealed class RunbookRestoreTests
         await Task.WhenAll(cluster.Nodes.Select(node => node.RunAsync($"test ! -e {ApiServerManifest}")));
         (await survivor.RunAsync("crictl ps -q --name kube-apiserver")).Should().BeEmpty("its caches must not outlive the restore");
         await cluster.PasteAsync(survivor, CopyDatabase, ShareCopy).SucceedsAsync();
-        await cluster.PasteAsync(survivor, UseCopy, $"INITIAL_CLUSTER=m1={survivor.PeerUrl}", Restore).SucceedsAsync();
+        await cluster.PasteAsync(survivor, UseCopy, RestoreVariables, $"INITIAL_CLUSTER=m1={survivor.PeerUrl}", Restore).SucceedsAsync();
         await cluster.WaitUntilServingAsync(survivor);
         var output = await cluster.PasteAsync(survivor, UseCopy, VerifyRestore).SucceedsAsync();
 
         long.Parse(Regex.Match(output, @"OK: 1 keys at revision (\d+)").Groups[1].Value, CultureInfo.InvariantCulture).Should()
             .BeGreaterThan(1_000_000_000, "Kubernetes caches must not see the revision go back");
-        await survivor.RunAsync($"test -e {ApiServerManifest}");
         (await cluster.EtcdctlAsync(survivor, "member list")).Trim().Split('\n').Should().ContainSingle();
 
         await cluster.ReplaceMemberAsync(cluster.Nodes[1], survivor);
@@ -123,6 +123,8 @@ public sealed class RunbookRestoreTests
 
         (await cluster.EtcdctlAsync(survivor, "member list")).Trim().Split('\n').Should().HaveCount(3)
             .And.OnlyContain(member => member.EndsWith(", false", StringComparison.Ordinal), "no learner is left");
+        await Task.WhenAll(cluster.Nodes.Select(node => node.RunAsync($"test ! -e {ApiServerManifest}")));
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.PasteAsync(node, StartApiServer).SucceedsAsync()));
         foreach (var node in cluster.Nodes)
         {
             (await cluster.EtcdctlAsync(node, "get known")).Should().Be("known\nbefore\n");
@@ -139,7 +141,7 @@ public sealed class RunbookRestoreTests
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
         var node = cluster.Nodes[0];
-        string[] variables = [RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}"];
+        string[] variables = [InspectSnapshot, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}"];
         await node.RunAsync($"etcdctl put known before; mkdir /etc/kubernetes/manifests; touch {ApiServerManifest}");
         (string Alarm, string[] Remedy)[] cases = [("NOSPACE", [Compact, Defragment, DisarmNoSpace]), ("CORRUPT", [DisarmCorrupt])];
 
@@ -149,14 +151,15 @@ public sealed class RunbookRestoreTests
                 curl -sf 127.0.0.1:2379/v3/maintenance/alarm -d '{"action": "ACTIVATE", "memberID": 1, "alarm": "{{alarm}}"}'
                 etcdctl snapshot save /var/tmp/snapshot.db
                 """);
-            (await cluster.PasteAsync(node, [StopForRestore, .. variables, Restore]).SucceedsAsync()).Should().NotContain("OK: ");
+            await cluster.PasteAsync(node, StopForRestore).SucceedsAsync();
+            (await cluster.PasteAsync(node, [.. variables, Restore]).SucceedsAsync()).Should().NotContain("OK: ");
 
             var output = await cluster.PasteAsync(node, [.. variables, VerifyRestore]).StopsAsync($"alarm:{alarm}");
             output += await cluster.PasteAsync(node, TestWrite).StopsAsync($"alarm:{alarm}");
 
             output.Should().NotContain("OK: ");
             await node.RunAsync($"test ! -e {ApiServerManifest}");
-            await cluster.PasteAsync(node, [.. remedy, .. variables, VerifyRestore, TestWrite]).SucceedsAsync();
+            await cluster.PasteAsync(node, [.. remedy, .. variables, VerifyRestore, TestWrite, StartApiServer]).SucceedsAsync();
             await node.RunAsync($"test -e {ApiServerManifest}; etcdctl put known after");
         }
     }
@@ -169,9 +172,10 @@ public sealed class RunbookRestoreTests
         var node = cluster.Nodes[0];
         await node.RunAsync("printf %0500000d 0 | etcdctl put large; etcdctl snapshot save /var/tmp/snapshot.db");
         await node.ConfigureAsync(("quota-backend-bytes", "200000"));
+        await cluster.PasteAsync(node, StopForRestore).SucceedsAsync();
 
         var output = await cluster
-            .PasteAsync(node, StopForRestore, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}", Restore, VerifyRestore)
+            .PasteAsync(node, InspectSnapshot, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}", Restore, VerifyRestore)
             .StopsAsync("STOP: the cluster rejects writes");
 
         output.Should().Contain("database space exceeded").And.NotContain("OK: ");

@@ -42,7 +42,7 @@ internal sealed class RunbookShell : IDisposable
         ["etcdutl"] = "snapshot restore|check v2store", // etcd 3.4 has no etcdutl, and 3.6 has no check command.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+ \d+",
-        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+| -g [\w ]+)?|-k -g \S+",
+        ["journalctl"] = @"-u [\w-]+( --since -\d+min| -n \d+)?|_TRANSPORT=kernel -g \S+",
 
         // https://docs.k3s.io/cli/etcd-snapshot and https://docs.rke2.io/datastore/backup_restore
         ["k3s"] = @"etcd-snapshot save|server --cluster-reset( --cluster-reset-restore-path=\S+)?",

@@ -15,7 +15,7 @@ internal sealed partial record RunbookSnippet(string Page, string Text, string S
     private static readonly string[] ProcedurePages =
     [
         "DatabaseSpace", "EtcdAlarmCorrupt", "EtcdAlarmNoSpace", "EtcdBackupOld", "EtcdBackupSmall", "EtcdCertificateExpiring",
-        "EtcdQuorumLost", "MemberWillNotStart", "Platforms",
+        "EtcdDataRolledBack", "EtcdQuorumLost", "MemberWillNotStart", "Platforms", "Restore", "ShellFunctions",
     ];
 
     /// <summary>Every distinct command, attributed to the first runbook that contains it.</summary>

@@ -33,7 +33,12 @@ public sealed class RulesTests
     [Fact]
     public void Alerts_and_runbooks_match_one_to_one() =>
         Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
-            .Should().BeEquivalentTo(AlertNames.Concat(["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms"]));
+            .Should().BeEquivalentTo(AlertNames.Concat(
+                ["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms", "Restore", "ShellFunctions"]));
+
+    [Fact]
+    public void Output_directory_gets_the_shell_functions() => ShippedFiles.Generate(RuleValues.Default).Should()
+        .Contain(("etcd-functions.sh", File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "etcd-functions.sh"))));
 
     [Fact]
     public void Every_alert_has_a_severity_a_summary_a_description_and_links() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
@@ -139,7 +144,7 @@ public sealed class RulesTests
     [Fact]
     public void Runbooks_export_every_variable_that_their_commands_use()
     {
-        // The shell functions in Platforms.md set the first three. NODE is guarded when the page is rendered.
+        // The shell functions in etcd-functions.sh set the first three. NODE is guarded when the page is rendered.
         string[] shared = ["UNIT", "MANIFEST", "PARKED", "NODE"];
         foreach (var alert in AlertNames)
         {

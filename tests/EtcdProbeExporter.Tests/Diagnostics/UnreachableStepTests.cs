@@ -110,7 +110,7 @@ public sealed class UnreachableStepTests
 
         var runbook = Runbook.Find(Diagnosis.Diagnose(state).FirstStep!.Runbook!)!;
 
-        runbook.Blocks[0].Lines.Should().ContainMatch("*(EtcdDataRolledBack.md)*");
+        runbook.Blocks.First(block => block.Kind == MarkdownBlockKind.Text).Lines.Should().ContainMatch("*(EtcdDataRolledBack.md)*");
     }
 
     private static ClusterState CreateFull(EndpointState state)

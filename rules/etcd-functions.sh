@@ -1,0 +1,450 @@
+# shellcheck shell=bash
+# Functions for the runbooks of etcd-probe-exporter, on a node where systemd or kubeadm runs etcd. Load them in Bash, as root.
+# Loading changes nothing. No function deletes etcd's data. Each one checks its own errors, because Bash ignores "set -e" in an && list.
+
+UNIT=${UNIT:-etcd}
+MANIFEST=/etc/kubernetes/manifests/etcd.yaml
+PARKED=/etc/kubernetes/etcd.yaml.stopped
+API_MANIFEST=/etc/kubernetes/manifests/kube-apiserver.yaml
+API_PARKED=/etc/kubernetes/kube-apiserver.yaml.stopped
+
+# fail MESSAGE: reports why a procedure stops.
+fail() {
+  echo "STOP: $*" >&2
+  return 1
+}
+
+# retry COMMAND...: runs a command until it succeeds, up to 60 times.
+retry() {
+  for _ in {1..60}; do
+    "$@" && return
+    sleep 1
+  done
+  fail "$* keeps failing"
+}
+
+# --- Settings (read-only) ---
+
+# Succeeds if no etcd process runs on this node.
+etcd_down() { [ -z "$(pgrep -x etcd)" ]; }
+
+# Succeeds if etcd is kubeadm's static pod.
+etcd_is_pod() { [ -e $MANIFEST ] || [ -e $PARKED ]; }
+
+# Fails on OpenShift.
+etcd_unmanaged() { [ ! -d /etc/kubernetes/static-pod-resources ] || fail "an operator manages etcd here; see the runbook OpenShift"; }
+
+# unit_property NAME: prints a property of etcd's unit.
+unit_property() { systemctl show "$UNIT" -p "$1" | cut -d= -f2-; }
+
+# etcd_flag NAME: prints a setting that etcd_find has read, whether it is a flag or a variable.
+etcd_flag() {
+  local variable
+  variable=ETCD_$(tr a-z- A-Z_ <<<"$1")
+  tr -d "\"'" <<<"$settings" | grep -oP "(^|[ =])(--?$1(=| +)|$variable=)\K\S+" | grep -vF "{$variable}" | tail -1
+}
+
+# etcd_print_settings [PID]: prints the flags and variables of that process, or else those of the next start.
+etcd_print_settings() {
+  if [ "$1" ]; then
+    cat "/proc/$1/environ" "/proc/$1/cmdline" 2>/dev/null | tr '\0' '\n'
+  elif etcd_is_pod; then
+    { cat $MANIFEST 2>/dev/null || cat $PARKED; } | sed -n '/^ *- --/p'
+  else
+    unit_property Environment
+    unit_property EnvironmentFiles | cut -d' ' -f1 | xargs grep -hs '^ *[A-Z]' /dev/null
+    unit_property ExecStart
+  fi
+}
+
+# etcd_read_settings [PID]: sets settings, name, data, wal, peer and client. With a configuration file, etcd ignores everything else.
+etcd_read_settings() {
+  local config
+  settings=$(etcd_print_settings "$1")
+  config=$(etcd_flag config-file)
+  [ -z "$config" ] || settings=$(sed -nE '/^peer-transport/,/^[a-z]/ s/^ +/peer-/; s/^ *([a-z-]+): */--\1=/p' "$config")
+  name=$(etcd_flag name) data=$(etcd_flag data-dir) wal=$(etcd_flag wal-dir)
+  peer=$(etcd_flag initial-advertise-peer-urls) client=$(etcd_flag advertise-client-urls)
+  name=${name:-default} wal=${wal:-$data/member/wal} peer=${peer:-http://localhost:2380} client=${client:-http://localhost:2379}
+}
+
+# Waits until the running etcd has opened the database in $data. Clears pid if the process exits instead, as in a crash loop.
+etcd_check_process() {
+  for _ in {1..10}; do
+    find -L "/proc/$pid/fd" -maxdepth 1 -samefile "$data/member/snap/db" 2>/dev/null | grep -q . && return
+    if [ ! -e "/proc/$pid/exe" ]; then
+      pid=
+      return 0
+    fi
+    sleep 0.5
+  done
+  fail "etcd is not using $data, or that path is not absolute"
+}
+
+# etcd_find [files]: reads and prints the settings of the running member. With "files", or if it is down, reads those of its next start.
+etcd_find() {
+  local running_peer
+  etcd_unmanaged || return
+  etcd_need pgrep || return
+  pid=$(pgrep -xd, etcd || true)
+  [[ $pid != *,* ]] || fail "several etcd processes are running" || return
+  etcd_is_pod || systemctl cat "$UNIT" >/dev/null ||
+    fail "found no manifest and no unit named $UNIT; k3s and RKE2 have their own steps in each runbook" || return
+  etcd_read_settings "$pid"
+  running_peer=$peer
+  [ -z "$pid" ] || etcd_check_process || return
+  if [[ -z $pid || ${1:-} == files ]]; then etcd_read_settings ""; fi
+  echo "name=$name peer=$peer data=$data wal=$wal"
+  [[ $data == /?* && $wal == /?* && $name$peer$data$wal != *[\$,]* ]] || fail "need absolute paths and one peer URL" || return
+  [ "$pid" ] || return 0
+  [ "$running_peer" = "$peer" ] || fail "the running etcd has the peer URL $running_peer. If installing the package started it," \
+    "run etcd_stop, then load the functions and connect again" || return
+  etcd_check_process
+}
+
+# --- Checks (read-only) ---
+
+# etcd_need PROGRAM...: names each program that is missing.
+etcd_need() {
+  local program result=0
+  for program; do
+    command -v "$program" >/dev/null || fail "$program is not installed; see \"Prepare the nodes\" in the runbook Platforms" || result=1
+  done
+  return $result
+}
+
+# Checks for the programs that read and restore a database file. Before etcd 3.6, etcdctl can do that too.
+etcd_check_tools() {
+  etcdctl snapshot --help 2>/dev/null | grep -w restore >/dev/null || etcd_need etcdctl etcdutl
+}
+
+# unit_can_write DIRECTORY: checks that etcd's user can write to a directory, or create it. A new volume belongs to root.
+unit_can_write() {
+  local user existing=$1
+  user=$(unit_property User)
+  until [ -e "$existing" ]; do existing=$(dirname "$existing"); done
+  runuser -u "${user:-root}" -- test -w "$existing" ||
+    fail "etcd cannot write to $existing; if its volume is mounted, run: install -d -m 700 -o ${user:-root} $1"
+}
+
+# Checks that this node can stop the member and start it again.
+etcd_check_node() {
+  if etcd_is_pod; then
+    pod_containers etcd >/dev/null || return
+    systemctl is-active kubelet >/dev/null || fail "the kubelet is not running"
+    return
+  fi
+  [ "$(unit_property NeedDaemonReload)" = no ] || fail "the unit has changed; run: systemctl daemon-reload" || return
+  [ -w /etc/systemd/system ] || fail "cannot write to /etc/systemd/system" || return
+  unit_can_write "$data" || return
+  [[ $wal == "$data"/* ]] || unit_can_write "$(dirname "$wal")"
+}
+
+# Checks everything that the procedures need on this node, and names what is missing. It needs no quorum.
+etcd_preflight() {
+  local result=0 file=/usr/share/etcd-probe-exporter/etcd-functions.sh
+  etcd_unmanaged || return
+  [[ -f $file || -f ${BASH_SOURCE[0]} ]] || echo "NOTE: $file is missing, so each new shell needs the pasted functions"
+  etcd_check_tools || result=1
+  { etcd_find && etcd_check_node; } || result=1
+  [ $result = 0 ] && echo "OK: this node is prepared"
+}
+
+# etcd_field NAME ARGUMENT...: prints one field of the response to "etcdctl get".
+etcd_field() { etcdctl get --limit 1 --keys-only -w fields "${@:2}" | grep -oP "^\"$1\" : \K\d+"; }
+
+# etcd_urls ID: prints the client URLs that only this member advertises in $members.
+etcd_urls() {
+  local url
+  for url in $(grep "^$1," <<<"$members" | awk -F', ' '{ print $5 }' | tr , ' '); do
+    [ "$(grep -cF "$url," <<<"$members")" != 1 ] || echo "$url"
+  done
+}
+
+# etcd_serves ID URLS...: sets url to the first URL at which this member serves a linearizable read. Commas also separate URLs.
+etcd_serves() {
+  for url in $(tr , ' ' <<<"${*:2}"); do
+    [ "$(ETCDCTL_ENDPOINTS=$url etcd_field MemberID health)" != "$(printf %u "0x$1")" ] || return 0
+  done
+  return 1
+}
+
+# Checks that every other voting member is healthy. Sets members to the member list, and others to their client URLs.
+etcd_check_others() {
+  local id
+  others=
+  etcd_need etcdctl || return
+  members=$(etcdctl member list) || fail "cannot list the members; check ETCDCTL_ENDPOINTS and the certificates" || return
+  for id in $(awk -F', ' -v peer="$peer" '$4 != peer && $6 != "true" { print $1 }' <<<"$members"); do
+    etcd_serves "$id" "$(etcd_urls "$id")" "$ETCDCTL_ENDPOINTS" ||
+      fail "this member is unhealthy, or ETCDCTL_ENDPOINTS lacks its own address: $(grep "^$id," <<<"$members")" || return
+    others+=${others:+,}$url
+  done
+}
+
+# Succeeds if this node's member serves a linearizable read, and sets url to its address.
+etcd_ready() {
+  local members member
+  members=$(ETCDCTL_ENDPOINTS=$client etcdctl member list) || return
+  member=$(grep -F ", $peer, " <<<"$members" || grep -F ", $name, " <<<"$members") || return
+  etcd_serves "${member%%,*}" "$client" "$(etcd_flag listen-client-urls)" "$ETCDCTL_ENDPOINTS"
+}
+
+# --- Database files (read-only) ---
+
+# etcd_utl ARGUMENT...: runs etcdutl, or etcdctl on a node without it.
+etcd_utl() { "$(command -v etcdutl || echo etcdctl)" "$@"; }
+
+# etcd_file_revision FILE: prints the revision of a snapshot, or of a stopped member's database.
+etcd_file_revision() { etcd_utl snapshot status "$1" -w json | grep -oP '"revision":\K\d+' || fail "cannot read $1"; }
+
+# etcd_scan FILE key|revision: prints that field, followed by NUL, for each stored put outside the probes' prefix.
+# etcdutl cannot list keys, so this matches the protobuf fields of a KeyValue (api/mvccpb/kv.proto in etcd), which follow the zeros of
+# its revision. That also works on a locked or damaged file. It skips binary keys, and includes deleted keys that are still in the file.
+etcd_scan() {
+  local varint='[\x80-\xff]{0,8}[\x01-\x7f]' key='[^\x01-\x1f]+' start fields
+  start='(?s)^(?!.{2,3}\Q'${KEY_PREFIX:-/etcd-probe/}'\E).{0,2}?\n'$varint
+  case $2 in
+    key) fields="\K$key(?=\x10$varint\x18$varint\x20)" ;;
+    revision) fields="$key\x10$varint\x18\K$varint(?=\x20)" ;;
+  esac
+  tr -s '\0' <"$1" | LC_ALL=C grep -zaoP "$start$fields"
+}
+
+# etcd_last_put FILE: prints the revision of the last put outside the probes' prefix, or 0. A varint has 7 bits per byte, lowest first.
+etcd_last_put() {
+  etcd_scan "$1" revision | od -An -v -tu1 -w1 | awk '
+    $1 > 0 { value += $1 % 128 * 128 ^ position++; next }
+    value > highest { highest = value }
+    { value = position = 0 }
+    END { printf "%.0f\n", highest }'
+}
+
+# etcd_inspect FILE: describes a snapshot, or a stopped member's database. Fails if it has only the probes' keys.
+etcd_inspect() {
+  local revision keys
+  etcd_check_tools || return
+  [ -s "$1" ] || fail "$1 is missing or empty" || return
+  revision=$(etcd_file_revision "$1") || return
+  keys=$(etcd_scan "$1" key | LC_ALL=C sort -zu | tr -cd '\0' | wc -c)
+  echo "$1: revision $revision, about $keys application keys, last application put at revision $(etcd_last_put "$1")"
+  ((keys > 0)) || fail "$1 has no keys other than the probes'"
+}
+
+# Fails if this node has application data that is newer than the cluster, which has then lost that data.
+etcd_check_not_ahead() {
+  local own current
+  [ -e "$data/member/snap/db" ] || return 0
+  own=$(etcd_last_put "$data/member/snap/db")
+  current=$(etcd_field Revision health) || fail "cannot read the cluster's revision" || return
+  ((own <= current)) || [ "${DISCARD_REVISION:-}" = "$own" ] ||
+    fail "this node has a put at revision $own, but the cluster is at $current. It may be the only copy; see the runbook" \
+      "EtcdDataRolledBack. To give up this data, set DISCARD_REVISION=$own"
+}
+
+# --- Stopping and starting ---
+
+# pod_containers CONTAINER: prints the IDs of the running control plane containers with that name.
+pod_containers() {
+  etcd_need crictl || return
+  crictl ps -q --name "^$1\$" --label io.kubernetes.pod.namespace=kube-system || fail "crictl cannot list containers"
+}
+
+# pod_stop CONTAINER MANIFEST PARKED: moves a static pod's manifest away. It also stops the container, because a kubelet that has not
+# reached an API server since it started deletes no pod (deletePod in pkg/kubelet/kubelet.go).
+pod_stop() {
+  local container running
+  pod_containers "$1" >/dev/null || return
+  [ ! -e "$2" ] || mv "$2" "$3" || return
+  sleep 5 # until the kubelet no longer restarts the container
+  for container in $(pod_containers "$1"); do crictl stop --timeout 30 "$container" || true; done
+  running=$(pod_containers "$1") && [ -z "$running" ] || fail "$1 is still running, and its manifest is now $3" || return
+  sync "${2%/*}" "${3%/*}"
+}
+
+# pod_start CONTAINER MANIFEST PARKED: moves the manifest back, and restarts a kubelet that does not start the pod.
+pod_start() {
+  [ -e "$2" ] || mv -v "$3" "$2" || return
+  for _ in {1..20}; do
+    [ -z "$(pod_containers "$1")" ] || return 0
+    sleep 1
+  done
+  # Restarting the kubelet is the last resort while an API server runs without its member, because the kubelet would wait for it.
+  for _ in {1..70}; do
+    [ -z "$(pod_containers "$1")" ] || return 0
+    [ "$(pod_containers kube-apiserver)" ] || break
+    sleep 1
+  done
+  systemctl restart kubelet
+}
+
+# unit_drop_in FILE LINE...: writes a drop-in file, and applies it.
+unit_drop_in() {
+  mkdir -p "${1%/*}" || return
+  printf '%s\n' "${@:2}" >"$1" || return
+  sync "$1" "${1%/*}" || return
+  systemctl daemon-reload
+}
+
+# Stops the unit. A drop-in that asserts its own absence then fails every start (systemd.unit(5)).
+# "systemctl mask" gives no reason, and fails for a unit in /etc/systemd/system.
+unit_stop() {
+  local hold=/etc/systemd/system/${UNIT%.service}.service.d/stopped-by-etcd_stop.conf
+  systemctl stop --no-block "$UNIT" || return # first, because a hung disk can block the drop-in
+  unit_drop_in "$hold" '[Unit]' 'Description=etcd, kept stopped by a runbook until etcd_start' 'AssertPathExists=!'"$hold" ||
+    fail "etcd is stopping, but a reboot would start it" || return
+  systemctl stop "$UNIT"
+}
+
+# Starts the unit, and checks that etcd stays up. It does not wait for readiness, which needs a quorum.
+unit_start() {
+  local process drop_ins=systemd/system/${UNIT%.service}.service.d
+  rm -f "/etc/$drop_ins/stopped-by-etcd_stop.conf" || return
+  # With Type=notify, systemd ends a member that is still copying the database after 90s (systemd.service(5)).
+  unit_drop_in "/run/$drop_ins/slow-start.conf" '[Service]' TimeoutStartSec=1h || return
+  systemctl reset-failed "$UNIT" 2>/dev/null || true # clears the start limit, and fails if systemd has unloaded the unit
+  systemctl start --no-block "$UNIT" || return
+  for _ in {1..30}; do
+    process=$(pgrep -xn etcd || echo none)
+    sleep 2
+    [ ! -e "/proc/$process/exe" ] || return 0
+    [ "$(unit_property ActiveState)" != failed ] || break
+  done
+  fail "etcd does not start; run: journalctl -u $UNIT -n 50"
+}
+
+# Stops the member. It stays stopped until etcd_start, even after a reboot.
+etcd_stop() {
+  etcd_unmanaged || return
+  if etcd_is_pod; then pod_stop etcd $MANIFEST $PARKED; else unit_stop; fi && retry etcd_down
+}
+
+# Starts the member with the settings in its files.
+etcd_start() {
+  etcd_unmanaged || return
+  if etcd_is_pod; then pod_start etcd $MANIFEST $PARKED; else unit_start; fi
+}
+
+# etcd_wait COMMAND...: like retry, but continues for up to an hour while etcd runs, because a large database takes long to copy.
+etcd_wait() {
+  local deadline=$((SECONDS + 3600)) attempts=60
+  until "$@"; do
+    if etcd_down; then attempts=$((attempts - 1)); fi
+    ((attempts > 0 && SECONDS < deadline)) || fail "$* keeps failing; read etcd's log" || return
+    echo "Waiting for $name to catch up"
+    sleep 1
+  done
+}
+
+# Stops kubeadm's API server, if this node has one.
+apiserver_stop() {
+  etcd_unmanaged || return
+  [[ ! -e $API_MANIFEST && ! -e $API_PARKED ]] || pod_stop kube-apiserver $API_MANIFEST $API_PARKED
+}
+
+# Starts an API server that apiserver_stop stopped.
+apiserver_start() {
+  etcd_unmanaged || return
+  [ -e $API_MANIFEST ] || [ ! -e $API_PARKED ] || pod_start kube-apiserver $API_MANIFEST $API_PARKED
+}
+
+# --- Changing a stopped member's data ---
+
+# Checks that the node is prepared and that its member is down.
+etcd_check_stopped() {
+  etcd_preflight >/dev/null || return
+  etcd_down || fail "etcd is still running"
+}
+
+# Renames the data and the WAL.
+etcd_set_aside() {
+  local suffix
+  suffix=old-$(date +%s)
+  etcd_down || fail "etcd is still running" || return
+  [[ $wal == "$data"/member/* || ! -e $wal ]] || mv -vT "${wal%/}" "${wal%/}.$suffix" || return
+  [ ! -e "$data/member" ] || mv -vT "$data/member" "$data/member.$suffix"
+}
+
+# Creates a temporary directory on etcd's volume, and prints its path.
+etcd_make_staging() {
+  local user=
+  etcd_is_pod || user=$(unit_property User)
+  [ -d "$data" ] || install -d -m 700 -o "${user:-root}" "$data" || return
+  mktemp -d "$data/restore-XXXX"
+}
+
+# etcd_swap_in DIRECTORY: sets the data aside, and moves this "member" directory into its place.
+etcd_swap_in() {
+  chown -R --reference="$data" "$1" || return
+  etcd_stop || return # A member that is merely down could start between the moves.
+  etcd_set_aside || return
+  mv -T "$1" "$data/member" || return
+  [ "$wal" -ef "$data/member/wal" ] || mv -T "$data/member/wal" "${wal%/}" || return
+  sync -f "$data" "$wal"
+}
+
+# Copies the database to /var/tmp, and describes the copy. Unlike "etcdctl snapshot save", it needs no login and so no quorum.
+etcd_copy_database() {
+  local copy
+  etcd_check_stopped || return
+  copy=/var/tmp/etcd-$name-$(date +%s).copy
+  install -m 600 "$data/member/snap/db" "$copy" || return
+  etcd_inspect "$copy" || return
+  echo "OK: saved $copy"
+}
+
+# etcd_put_back DIRECTORY: replaces the data with a copy of this member's own, older "member" directory. It does not start the member.
+etcd_put_back() (
+  etcd_check_stopped || return
+  [ -d "$1/wal" ] || fail "$1 has no wal directory" || return
+  etcd_inspect "$1/snap/db" || return
+  staging=$(etcd_make_staging) || return
+  trap 'rm -rf "$staging"' EXIT
+  cp -aLT "$1" "$staging/member" || return
+  etcd_swap_in "$staging/member" || return
+  echo "OK: $name has its old data, and is still stopped"
+)
+
+# Restores SNAPSHOT as a member of INITIAL_CLUSTER, and starts the member. Each ATTEMPT gets its own cluster ID and revisions.
+etcd_restore() (
+  etcd_check_stopped || return
+  [ -s "$SNAPSHOT" ] || fail "SNAPSHOT is not a file" || return
+  [[ ,${INITIAL_CLUSTER:-}, == *",$name=$peer,"* ]] || fail "INITIAL_CLUSTER lacks $name=$peer" || return
+  [[ $ATTEMPT =~ ^[1-9][0-9]?$ ]] || fail "ATTEMPT must be a number from 1 to 99" || return
+  # Nodes with different files get different tokens, so they cannot form a cluster.
+  token=$(sha256sum <"$SNAPSHOT" | cut -c1-16)-$ATTEMPT
+  ! compgen -G "$data/member*/restored-$token" >/dev/null ||
+    fail "attempt $ATTEMPT already restored this file here; to start over, stop all members and raise ATTEMPT on every node" || return
+  flags=(--name "$name" --initial-advertise-peer-urls "$peer" --initial-cluster "${INITIAL_CLUSTER:-}" --initial-cluster-token "$token")
+  [[ $SNAPSHOT != *.copy ]] || flags+=(--skip-hash-check)
+  if etcd_utl snapshot restore --help | grep bump-revision >/dev/null; then
+    flags+=(--bump-revision $((ATTEMPT * 1000000000)) --mark-compacted)
+  fi
+  staging=$(etcd_make_staging) || return
+  trap 'rm -rf "$staging"' EXIT
+  etcd_utl snapshot restore "$SNAPSHOT" --data-dir "$staging/data" "${flags[@]}" || fail "cannot restore $SNAPSHOT" || return
+  etcd_inspect "$SNAPSHOT" || return
+  touch "$staging/data/member/restored-$token" || return
+  etcd_swap_in "$staging/data/member" || return
+  etcd_start || return
+  echo "Started $name. Restore the other listed members, then verify."
+)
+
+# Checks that this node's member serves the data of SNAPSHOT and accepts a write, for which it grants a short lease.
+etcd_verify_restore() (
+  etcd_find || return
+  saved=$(etcd_file_revision "$SNAPSHOT") || return
+  retry etcd_ready || return
+  declare -x ETCDCTL_ENDPOINTS=$url
+  revision=$(etcd_field Revision health) || return
+  all_keys=$(etcd_field Count --from-key "") || return
+  probe_keys=$(etcd_field Count --prefix "${KEY_PREFIX:-/etcd-probe/}") || return
+  keys=$((all_keys - probe_keys))
+  ((revision >= saved && keys > 0)) || fail "revision $revision and $keys keys do not match the snapshot" || return
+  alarms=$(etcdctl alarm list) || return
+  [ -z "$alarms" ] || fail "an alarm blocks writes: $alarms" || return
+  etcdctl lease grant 5 || fail "the cluster rejects writes" || return
+  echo "OK: $keys keys at revision $revision; the snapshot has revision $saved"
+)
+
+etcd_find ""
