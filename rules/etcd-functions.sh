@@ -123,7 +123,8 @@ unit_can_write() {
   local user existing=$1
   user=$(unit_property User)
   until [ -e "$existing" ]; do existing=$(dirname "$existing"); done
-  runuser -u "${user:-root}" -- test -w "$existing" ||
+  # Debian's "su" without "-" keeps a PATH that lacks runuser (su(1)).
+  PATH=$PATH:/usr/sbin:/sbin runuser -u "${user:-root}" -- test -w "$existing" ||
     fail "etcd cannot write to $existing; if its volume is mounted, run: install -d -m 700 -o ${user:-root} $1"
 }
 

@@ -109,4 +109,15 @@ public sealed class RunbookSystemdTests
         output.Should().ContainAll("STOP: etcdctl is not installed", "STOP: crictl is not installed");
         await node.RunAsync($"test -e {NodeLayout.Manifest}; pgrep -x etcd");
     }
+
+    [NodeFact]
+    public async Task Preflight_passes_in_a_root_shell_without_sbin_in_its_path()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+
+        var output = await cluster.PasteAsync(node, "PATH=$(tr : '\\n' <<<$PATH | grep -v sbin | paste -sd:)", Preflight).SucceedsAsync();
+
+        output.Should().Contain("OK: this node is prepared");
+    }
 }
