@@ -387,7 +387,10 @@ etcd_swap_in() {
 # Copies the database to /var/tmp, and describes the copy. Unlike "etcdctl snapshot save", it needs no login and so no quorum.
 etcd_copy_database() {
   local copy
-  etcd_check_stopped || return
+  # etcd_check_stopped would reject a volume that became read-only after a disk error.
+  etcd_check_tools || return
+  etcd_find >/dev/null || return
+  etcd_down || fail "etcd is still running" || return
   copy=/var/tmp/etcd-$name-$(date +%s).copy
   install -m 600 "$data/member/snap/db" "$copy" || return
   etcd_inspect "$copy" || return

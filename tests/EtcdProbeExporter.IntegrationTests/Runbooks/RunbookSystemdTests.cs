@@ -120,4 +120,18 @@ public sealed class RunbookSystemdTests
 
         output.Should().Contain("OK: this node is prepared");
     }
+
+    [NodeFact]
+    public async Task Database_is_copied_from_a_read_only_volume()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("etcdctl put known before");
+        await node.StopEtcdAsync();
+        await node.RunAsync("mount -o bind,ro /var/lib/etcd /var/lib/etcd");
+
+        var output = await cluster.PasteAsync(node, CopyDatabase).SucceedsAsync();
+
+        output.Should().ContainAll("about 1 application keys", "OK: saved");
+    }
 }
