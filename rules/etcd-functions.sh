@@ -137,6 +137,8 @@ etcd_check_node() {
   fi
   [ "$(unit_property NeedDaemonReload)" = no ] || fail "the unit has changed; run: systemctl daemon-reload" || return
   [ -w /etc/systemd/system ] || fail "cannot write to /etc/systemd/system" || return
+  # unit_stop writes its drop-in after it stops etcd, so a full disk would leave the member down.
+  (($(stat -f -c '%f * %S' /etc/systemd/system) >= 1024 * 1024)) || fail "free at least 1 MiB for /etc/systemd/system" || return
   unit_can_write "$data" || return
   [[ $wal == "$data"/* ]] || unit_can_write "$(dirname "$wal")"
 }

@@ -134,4 +134,20 @@ public sealed class RunbookSystemdTests
 
         output.Should().ContainAll("about 1 application keys", "OK: saved");
     }
+
+    [NodeFact]
+    public async Task Restart_leaves_the_member_running_if_the_disk_has_no_space_for_the_drop_in()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("""
+            cp /etc/systemd/system/etcd.service /var/tmp/
+            mount -t tmpfs -o nr_blocks=1 tmpfs /etc/systemd/system
+            cp /var/tmp/etcd.service /etc/systemd/system/
+            """);
+
+        await cluster.PasteAsync(node, Restart).StopsAsync("STOP: free at least 1 MiB");
+
+        (await node.IsEtcdRunningAsync()).Should().BeTrue();
+    }
 }
