@@ -420,7 +420,8 @@ etcd_restore() (
   # Nodes with different files get different tokens, so they cannot form a cluster.
   token=$(sha256sum <"$SNAPSHOT" | cut -c1-16)-$ATTEMPT
   ! compgen -G "$data/member*/restored-$token" >/dev/null ||
-    fail "attempt $ATTEMPT already restored this file here; to start over, stop all members and raise ATTEMPT on every node" || return
+    fail "attempt $ATTEMPT already restored this file here. If only its start failed or was interrupted, run etcd_start." \
+      "To start over, stop all members and raise ATTEMPT on every node" || return
   flags=(--name "$name" --initial-advertise-peer-urls "$peer" --initial-cluster "${INITIAL_CLUSTER:-}" --initial-cluster-token "$token")
   [[ $SNAPSHOT != *.copy ]] || flags+=(--skip-hash-check)
   if etcd_utl snapshot restore --help | grep bump-revision >/dev/null; then

@@ -150,4 +150,18 @@ public sealed class RunbookSystemdTests
 
         (await node.IsEtcdRunningAsync()).Should().BeTrue();
     }
+
+    [NodeFact]
+    public async Task Repeated_restore_after_a_failed_start_says_how_to_continue()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("etcdctl put known before; etcdctl snapshot save /var/tmp/snapshot.db");
+        string[] restore = [InspectSnapshot, RestoreVariables, $"INITIAL_CLUSTER=m1={node.PeerUrl}", Restore];
+        await cluster.PasteAsync(node, [StopForRestore, "etcd_start() { fail interrupted; }", .. restore]).StopsAsync("STOP: interrupted");
+
+        await cluster.PasteAsync(node, restore).StopsAsync("run etcd_start");
+
+        await cluster.PasteAsync(node, "etcd_start", InspectSnapshot, VerifyRestore).SucceedsAsync();
+    }
 }
