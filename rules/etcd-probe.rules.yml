@@ -377,12 +377,15 @@ groups:
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdConsistencyViolation{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
-  # An exporter that restarts with etcd cannot count that, so the last line finds it in the stored revisions. A reboot can rename its pod.
+  # An exporter that restarts with etcd cannot count that, so resets() finds it in the stored revisions. A reboot can rename its pod.
+  # During a split brain, the revision alternates between the two sides.
   # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
   - alert: EtcdDataRolledBack
     expr: |-
       max by (etcd_cluster) (rate(etcd_probe_cluster_rollbacks_total[1h])) > 0
-        or max by (etcd_cluster) (resets((min without (pod) (etcd_probe_cluster_revision))[1h:15s])) > 0
+        or max by (etcd_cluster) (resets((min without (pod) (
+          etcd_probe_cluster_revision unless on (job, instance, etcd_cluster) etcd_probe_cluster_split_brain{state="confirmed"} == 1
+        ))[1h:15s])) > 0
     keep_firing_for: 2m
     labels:
       severity: critical

@@ -30,13 +30,20 @@ internal static class OldDataGuard
             return null;
         }
 
-        if (cause.Action == RemediationAction.Start && endpoint is not null && !UnreachableStep.IsProxy(endpoint, state))
+        var isRecent = state.TakenAt - restore.At < ClusterFindings.ReportingDuration;
+        if (endpoint is not null && UnreachableStep.IsProxy(endpoint, state))
+        {
+            // With a leader, the step starts only the proxy. Without one, it starts members of which nothing is known.
+            return isRecent && !state.View.HasEffectiveLeader ? (RemediationAction.Investigate, KeepOldData) : null;
+        }
+
+        if (endpoint is not null && cause.Action == RemediationAction.Start)
         {
             return HasMissed(restore, endpoint) ? (RemediationAction.Start, StartOnlyIfRestored) : null;
         }
 
         // A member whose data differs soon after a restore was likely started with the old data.
-        var mayReplaceOldData = cause.Action == RemediationAction.Replace && state.TakenAt - restore.At < ClusterFindings.ReportingDuration;
+        var mayReplaceOldData = cause.Action == RemediationAction.Replace && isRecent;
 
         // Discovery drops the endpoints of the members that the new cluster does not list.
         var isMemberMissing = HasShrunkWithRestore(state, earlier)

@@ -13,8 +13,8 @@ namespace EtcdProbeExporter.Diagnostics;
 internal static class RestoreFinding
 {
     private const string ProbeWritesStep =
-        "Check whether the cluster was restored on purpose. The gap is so small that the probes' own writes can explain it. "
-        + "The runbook EtcdDataRolledBack shows how to tell. Do not delete any data directory or backup.";
+        "Check whether the cluster was restored on purpose. If so, the probes' own writes can explain this small gap. "
+        + "If not, stop its clients and check each member's data volume. Do not delete data or start a member with old data.";
 
     /// <summary>How long a planned move is assumed to take, from the snapshot until the members stop.</summary>
     private static readonly TimeSpan PlannedMoveDuration = TimeSpan.FromMinutes(10);

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics;
 public sealed class RestoreFindingTests
 {
     [Theory]
-    [InlineData(2050, 2032, WriteMode.Put, "probes' own writes can explain it")]
+    [InlineData(2050, 2032, WriteMode.Put, "probes' own writes can explain")]
     [InlineData(2050, 2032, WriteMode.Commit, "data volume is mounted")]
     [InlineData(9000, 8000, WriteMode.Put, "data volume is mounted")]
     [InlineData(100, 3, WriteMode.Put, "data volume is mounted")]
@@ -22,6 +22,6 @@ public sealed class RestoreFindingTests
         });
 
         diagnosis.MostUrgent!.Headline.Should().Be($"The cluster's revision went back from {before} to {after}");
-        diagnosis.FirstStep!.Text.Should().Contain(step).And.NotContainAny("lost", "gone");
+        diagnosis.FirstStep!.Text.Should().ContainAll(step, "stop its clients").And.NotContainAny("lost", "gone");
     }
 }

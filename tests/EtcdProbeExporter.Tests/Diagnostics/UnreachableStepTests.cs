@@ -102,6 +102,18 @@ public sealed class UnreachableStepTests
         step.Text.Contains("only if it was restored", StringComparison.Ordinal).Should().Be(!hasRespondedSince);
     }
 
+    [Theory]
+    [InlineData(0, "Do not start, add or replace")]
+    [InlineData(3, "Start the proxy")]
+    public void Rollback_holds_back_the_members_behind_a_load_balancer_but_not_the_load_balancer(int running, string step)
+    {
+        var members = Enumerable.Range(1, running).Select(number => Running(number));
+        var state = TestClusters.CreateState([.. members, Refusing(4) with { Kind = EndpointKind.Gateway }], writable: running > 0);
+        var rollback = new RecordedRestore(state.TakenAt.AddMinutes(-1), new SnapshotRestore(7, 2, 3101, 11));
+
+        Diagnosis.Diagnose(state with { Restores = [rollback] }).FirstStep!.Text.Should().StartWith(step);
+    }
+
     /// <summary><c>check</c> and a restarted exporter do not know of a rollback, so their step cannot warn about it.</summary>
     [Fact]
     public void Runbook_for_starting_a_member_begins_with_a_link_to_the_rollback_runbook()

@@ -381,12 +381,15 @@ groups:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
       # Pages at once, and for an hour, if the whole cluster restarts at a lower revision with the same ID.
-      # An exporter that restarts with etcd cannot count that, so the last line finds it in the stored revisions. A reboot can rename its pod.
+      # An exporter that restarts with etcd cannot count that, so resets() finds it in the stored revisions. A reboot can rename its pod.
+      # During a split brain, the revision alternates between the two sides.
       # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
       - alert: EtcdDataRolledBack
         expr: |-
           max by (${cluster_labels}) (rate(etcd_probe_cluster_rollbacks_total{${probe_selector}}[1h])) > 0
-            or max by (${cluster_labels}) (resets((min without (pod) (etcd_probe_cluster_revision{${probe_selector}}))[1h:15s])) > 0
+            or max by (${cluster_labels}) (resets((min without (pod) (
+              etcd_probe_cluster_revision{${probe_selector}} unless on (${exporter_labels}) etcd_probe_cluster_split_brain{${probe_selector},state="confirmed"} == 1
+            ))[1h:15s])) > 0
         labels:
           severity: critical
         annotations:
