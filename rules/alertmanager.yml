@@ -13,6 +13,7 @@ route:
   repeat_interval: 24h
   routes:
     # Always fires. Send it to an external dead man's switch that pages when the notifications stop.
+    # They can be two minutes apart, so let the switch wait for five.
     - matchers: [alertname = EtcdProbeWatchdog]
       receiver: watchdog
       group_wait: 0s
