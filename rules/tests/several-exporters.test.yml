@@ -119,7 +119,8 @@ tests:
     promql_expr_test:
       - expr: 'group by (alertname) (last_over_time(ALERTS{alertstate="firing",severity="critical"}[1d]))'
         eval_time: 12m
-        exp_samples: []
+        exp_samples: # The restore pages, and the exporter that is cut off does not.
+          - { labels: '{alertname="EtcdDataRolledBack"}', value: 1 }
   - name: 'An exporter that has never reached its cluster pages, even next to one that works on a server without IDs'
     interval: 15s
     input_series:
