@@ -62,7 +62,6 @@ internal sealed class RegressionDetector
 
             _regressed.Remove(id);
             advanced.Add(sample);
-            violations.AddRange(FindRegressions(baseline.Status, sample.Status, view));
             _baselines[id] = sample;
         }
 
