@@ -42,7 +42,7 @@ internal static class Dashboards
 
         /// <summary>Whether the query has data only during a certain fault, or only if the site's own job scrapes etcd.</summary>
         public bool IsConditional =>
-            Legend is "requests fail or are slow" or "other problems" or "no problem" or "no leader" or "{{member_name}}";
+            Legend is "requests fail or are slow" or "other problems" or "no problem" or "rollback alert" or "no leader" or "{{member_name}}";
     }
 
     internal sealed record Dashboard(string File, JsonElement Json)

@@ -80,6 +80,15 @@ public sealed class DashboardDeploymentTests
         ]);
 
     [ToolFact("promtool")]
+    public Task Rollback_that_only_Prometheus_has_seen_needs_attention()
+    {
+        var alert = $$"""ALERTS{alertname="EtcdDataRolledBack",alertstate="firing",etcd_cluster="{{Healthy.Cluster}}"}""";
+        var rows = Queries.Where(query => query.Panel == "Diagnosis")
+            .Select(query => Expect(query.Legend, $"count({Expand(query.Expression)})", query.Legend == "rollback alert" ? 1 : null));
+        return RunAsync([.. Healthy.GetSeries(Job), (alert, "1+0x10")], [.. rows, Status(0.5)]);
+    }
+
+    [ToolFact("promtool")]
     public Task Panels_report_a_lost_quorum() => RunAsync(
         [Clusters["quorum lost"], CutOff],
         [
