@@ -13,23 +13,23 @@ internal static class IncidentHeadline
     private const int MaxListedEndpoints = 3;
 
     public static string Format(Incident incident) =>
-        Format(incident, seconds => $" for {IncidentDuration.FormatOutage(incident, seconds)}");
+        Format(incident, hasHistory: true, seconds => $" for {IncidentDuration.FormatOutage(incident, seconds)}");
 
     /// <summary>
     /// Formats an incident that was built from a single evaluation. The fault may have begun long before the first probe, so a duration is
     /// a lower bound. A bound below one second is omitted.
     /// </summary>
     public static string FormatWithoutHistory(Incident incident) =>
-        Format(incident, seconds => seconds < 1 ? "" : $" for at least {FormatSeconds(Math.Floor(seconds))}");
+        Format(incident, hasHistory: false, seconds => seconds < 1 ? "" : $" for at least {FormatSeconds(Math.Floor(seconds))}");
 
-    private static string Format(Incident incident, Func<double, string> lasting)
+    private static string Format(Incident incident, bool hasHistory, Func<double, string> lasting)
     {
         var isOngoing = HasOngoingFault(incident);
         string[] sentences =
         [
             DescribeCause(incident, isOngoing),
             .. DescribeOtherFaults(incident, isOngoing),
-            .. DescribeImpact(incident, isOngoing, lasting),
+            .. DescribeImpact(incident, isOngoing, hasHistory, lasting),
             .. isOngoing ? DescribeRecoveries(incident) : [],
         ];
         return $"{string.Join(". ", sentences)}.";
@@ -122,7 +122,7 @@ internal static class IncidentHeadline
 
     /// <summary>Sentences that describe which writes failed and for how long.</summary>
     /// <param name="lasting">Formats a number of seconds as the end of a sentence, with a leading space.</param>
-    private static string[] DescribeImpact(Incident incident, bool isOngoing, Func<double, string> lasting)
+    private static string[] DescribeImpact(Incident incident, bool isOngoing, bool hasHistory, Func<double, string> lasting)
     {
         var cost = incident.Cost;
         var cause = incident.Cause.Definition;
@@ -209,7 +209,7 @@ internal static class IncidentHeadline
 
         if (worst is null)
         {
-            return [DescribeContinuedWrites(cost, cause, isOngoing)];
+            return [DescribeContinuedWrites(cost, cause, isOngoing, hasHistory)];
         }
 
         var writable = isOngoing ? "The cluster is still writable" : "The cluster remained writable";
@@ -217,7 +217,7 @@ internal static class IncidentHeadline
     }
 
     /// <summary>Describes the writes if there is no outage to report.</summary>
-    private static string DescribeContinuedWrites(IncidentCost cost, Cause cause, bool isOngoing)
+    private static string DescribeContinuedWrites(IncidentCost cost, Cause cause, bool isOngoing, bool hasHistory)
     {
         if (!isOngoing)
         {
@@ -232,6 +232,11 @@ internal static class IncidentHeadline
         // A slow cluster may be in the middle of a stall, so only what the probes have seen so far is certain.
         if (cause.IsDegradation || cause.Symptom is SymptomKind.Slowness or SymptomKind.Failure)
         {
+            if (!hasHistory)
+            {
+                return "The latest probes show no write outage"; // A single evaluation does not count failed writes.
+            }
+
             return cost.WritesFailed == 0 ? "No probe write has failed" : "Some probe writes have failed";
         }
 
