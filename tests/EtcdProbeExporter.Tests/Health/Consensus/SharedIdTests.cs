@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Health.Consensus;
@@ -53,12 +54,46 @@ public sealed class SharedIdTests
         states[^1].View.Mismatch.DuplicateMember.Should().Equal("m2:2379");
     }
 
+    [Theory]
+    [InlineData(12UL, true)]
+    [InlineData(10UL, false)]
+    public void Missed_write_is_a_rollback_unless_the_addresses_are_separate_clusters(ulong secondIndex, bool isOneMember)
+    {
+        for (var sample = 0; sample <= SharedIdDetector.MinConsistentSamples + 1; sample++)
+        {
+            Evaluate(12, secondIndex);
+        }
+
+        ReportResponse(ProbeOperation.Put, revision: 20);
+        ReportResponse(ProbeOperation.Get, revision: 10);
+        var state = Evaluate(12, secondIndex);
+
+        state.Restores.Should().HaveCount(isOneMember ? 1 : 0);
+        state.SplitBrain.State.Should().Be(isOneMember ? SplitBrainState.None : SplitBrainState.Confirmed);
+    }
+
     [Fact]
     public void Idle_endpoints_that_advertise_different_client_urls_are_not_duplicates() => ClusterView.Create(
     [
         TestMembers.Endpoint("a:2379", TestMembers.Status(1, 1), members: [new ClusterMember(1, "default", ["http://a:2379"], false)]),
         TestMembers.Endpoint("b:2379", TestMembers.Status(1, 1), members: [new ClusterMember(1, "default", ["http://b:2379"], false)]),
     ]).Mismatch.DuplicateMember.Should().BeEmpty();
+
+    private void ReportResponse(ProbeOperation operation, long revision)
+    {
+        _now += 0.2;
+        var result = new ProbeResult
+        {
+            Operation = operation,
+            EndedAtUtc = TestClusters.Now,
+            SentAt = At(_now),
+            Duration = TimeSpan.FromMilliseconds(10),
+            Failure = null,
+            Detail = "",
+            Response = new ResponseMetadata(TestMembers.ClusterId, 1, revision, 2) { Evidence = new KeyEvidence("k", revision) },
+        };
+        _evaluator.OnProbeEvent(null, new ProbeEvent.Finished(result));
+    }
 
     /// <summary>Evaluates concurrent samples of member 1, with one raft index for each endpoint.</summary>
     private ClusterState Evaluate(params ulong[] indexes)
