@@ -32,11 +32,16 @@ internal sealed class ConsistencyChecker
     private readonly HeaderRegressionDetector _headerDetector = new();
     private readonly Dictionary<(ulong, ulong), (long Offset, int Count, Instant Until)> _revisionOffsets = [];
     private readonly List<PendingViolation> _pendingViolations = [];
+
+    /// <summary>The members whose reads have been stale ever since another member confirmed the revision that they missed.</summary>
+    private readonly HashSet<ulong> _divergedMembers = [];
+
     private AcknowledgedWrites _writes = new();
     private IReadOnlyList<ClusterMember>? _memberList;
     private ulong? _clusterId;
     private ulong _acknowledgedTerm;
     private int _evaluationsWithoutStatus;
+    private bool _hasMemberGoneBack;
 
     /// <summary>Whether a suspected violation is waiting for an evaluation.</summary>
     public bool HasPendingViolations => _pendingViolations.Count > 0;
@@ -78,11 +83,14 @@ internal sealed class ConsistencyChecker
 
         var violation = FindViolation(response, key, modRevision, sentAt);
         _headerDetector.OnLinearizableRead(response, violation is not null, sentAt, receivedAt);
-        if (violation is not null)
+        if (violation is null)
         {
-            var change = new SnapshotRestore(_acknowledgedTerm, response.Term, _writes.GetHighestRevisionAt(sentAt), response.Revision);
-            _pendingViolations.Add(new PendingViolation(violation, receivedAt, response.MemberId, change.IsRollback ? change : null));
+            _divergedMembers.Remove(response.MemberId);
+            return;
         }
+
+        var change = new SnapshotRestore(_acknowledgedTerm, response.Term, _writes.GetHighestRevisionAt(sentAt), response.Revision);
+        _pendingViolations.Add(new PendingViolation(violation, receivedAt, response.MemberId, change.IsRollback ? change : null));
     }
 
     /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
@@ -108,7 +116,15 @@ internal sealed class ConsistencyChecker
         _evaluationsWithoutStatus = 0;
         _headerDetector.Dismiss(); // Status is better evidence, because it includes the applied index.
         var (restore, violations) = _regressionDetector.Evaluate(view);
-        if (restore is not null || _pendingViolations.Exists(pending => IsMissingEverywhere(pending, view)))
+        _hasMemberGoneBack |= violations.Any(violation => violation.Kind == ViolationKind.RevisionRegression);
+        var unconfirmed = _pendingViolations.Find(pending => IsMissingEverywhere(pending, view));
+        if (unconfirmed is not null && IsLeftFromSplitBrain(unconfirmed, view))
+        {
+            Reset(view, clusterId);
+            return new ConsistencyResult(violations, null);
+        }
+
+        if (restore is not null || unconfirmed is not null)
         {
             return StartNewHistory(view, clusterId, restore);
         }
@@ -184,6 +200,16 @@ internal sealed class ConsistencyChecker
     private static bool IsMissingEverywhere(PendingViolation pending, ClusterView view) =>
         view.Members.All(sample => sample.SentAt >= pending.DetectedAt && !pending.IsConfirmedBy(sample));
 
+    /// <summary>
+    /// Whether the read only missed the writes of another side, which has now stopped. That is how a split brain is repaired, and the
+    /// remaining members have lost nothing. If only one remains, it is more likely the one that split off.
+    /// </summary>
+    private bool IsLeftFromSplitBrain(PendingViolation pending, ClusterView view)
+    {
+        var mayHaveLostData = _hasMemberGoneBack || _regressionDetector.IsUndecided || view.Members.Count == 1;
+        return _divergedMembers.Contains(pending.MemberId) && !mayHaveLostData;
+    }
+
     private SnapshotRestore? FindRollbackInReads() => _pendingViolations.Find(pending => pending.Rollback is not null)?.Rollback;
 
     /// <param name="restore">What the members' samples show, or null. New writes can pass the old revision before the next sample.</param>
@@ -206,6 +232,8 @@ internal sealed class ConsistencyChecker
         _writesByKey.Clear();
         _revisionOffsets.Clear();
         _pendingViolations.Clear();
+        _divergedMembers.Clear();
+        _hasMemberGoneBack = false;
         _regressionDetector.Reset(view);
         _headerDetector.Reset();
         _evaluationsWithoutStatus = 0;
@@ -251,6 +279,7 @@ internal sealed class ConsistencyChecker
     {
         var confirmed = _pendingViolations.Where(s => view.Members.Any(s.IsConfirmedBy)).ToList();
         confirmed.ForEach(s => _pendingViolations.Remove(s));
+        _divergedMembers.UnionWith(confirmed.Where(s => s.Rollback is not null).Select(s => s.MemberId));
         return [.. confirmed.Select(s => s.Violation)];
     }
 

@@ -23,6 +23,51 @@ public sealed class ConsistencyCheckerTests
         ObserveRevisions(20).Should().BeEmpty("a violation is counted once");
     }
 
+    [Theory]
+    [InlineData(20, 25, false)]
+    [InlineData(5, 6, true)]
+    [InlineData(20, 5, true)]
+    public void Stopping_the_side_that_is_ahead_is_a_rollback_only_if_a_member_went_back(long during, long after, bool isRollback)
+    {
+        ObserveRevisions(10, 10, 10);
+        Acknowledge(90, at: _now + 1);
+        Read(during, modRevision: null, sentAt: _now + 2);
+        ObserveRevisions(90, during, during).Should().Contain(violation => violation.BreaksLinearizability);
+
+        Read(after, modRevision: null, sentAt: _now + 2);
+        Observe(Sample(2, after), Sample(3, after)).Should().BeEmpty();
+
+        _restores.Should().HaveCount(isRollback ? 1 : 0);
+    }
+
+    [Fact]
+    public void Losing_all_members_but_the_one_that_split_off_is_a_rollback()
+    {
+        Acknowledge(90, at: _now + 1);
+        Read(20, modRevision: null, sentAt: _now + 2);
+        ObserveRevisions(90, 20, 90).Should().ContainSingle();
+
+        Read(21, modRevision: null, sentAt: _now + 2);
+        Observe(Sample(2, 21));
+
+        _restores.Should().ContainSingle().Which.LostRevisions.Should().Be(69);
+    }
+
+    [Fact]
+    public void Earlier_stale_read_does_not_hide_a_later_rollback()
+    {
+        Acknowledge(20, at: _now + 1);
+        Read(19, modRevision: null, sentAt: _now + 2);
+        ObserveRevisions(20, 19).Should().ContainSingle();
+        Read(20, modRevision: null, sentAt: _now + 1);
+
+        Acknowledge(30, at: _now + 2);
+        Read(25, modRevision: null, sentAt: _now + 3);
+        ObserveRevisions(25, 25);
+
+        _restores.Should().ContainSingle().Which.LostRevisions.Should().Be(5);
+    }
+
     [Fact]
     public void Read_sent_before_the_acknowledgment_may_return_an_older_revision()
     {
