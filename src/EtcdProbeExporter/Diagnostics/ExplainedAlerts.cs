@@ -28,13 +28,30 @@ internal static class ExplainedAlerts
             from subject in GetSubjects(GetEndpoints(finding, diagnosis), diagnosis)
             select (alert.Name, subject);
 
-        // Protecting the data comes first. During a split brain, the fastest member can be on the other side.
         var heldBack =
-            from alert in AlertCatalog.DisruptiveWarnings
-            where problem.IsAboutData
+            from alert in GetAlertsWithUnsafeSteps(problem, diagnosis.State)
             from subject in GetSubjects(diagnosis.State.Endpoints, diagnosis)
             select (alert.Name, subject);
         return explained.Union(heldBack);
+    }
+
+    private static IReadOnlyList<Alert> GetAlertsWithUnsafeSteps(Finding problem, ClusterState state)
+    {
+        // Protecting the data comes first. During a split brain, the fastest member can be on the other side.
+        if (problem.IsAboutData)
+        {
+            return AlertCatalog.DisruptiveWarnings;
+        }
+
+        // A member that is down may hold the only copy of the old data.
+        if (problem.IsRollback || problem.Step?.Runbook == AlertCatalog.DataRolledBack.Name)
+        {
+            return [.. AlertCatalog.MemberDownWarnings, .. AlertCatalog.MaintenanceWarnings];
+        }
+
+        // Maintenance takes a member out of service. While another one is failing, that can cost the quorum.
+        var isMemberFailing = state.Endpoints.Any(endpoint => endpoint.Traits.FailsWrites);
+        return isMemberFailing ? AlertCatalog.MaintenanceWarnings : [];
     }
 
     private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)

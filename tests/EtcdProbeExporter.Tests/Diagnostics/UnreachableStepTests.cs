@@ -103,6 +103,19 @@ public sealed class UnreachableStepTests
     }
 
     [Theory]
+    [InlineData(true, 2)]
+    [InlineData(false, 1)]
+    public void Alerts_of_all_members_that_are_down_share_the_step_only_after_a_rollback(bool hasRolledBack, int alertCount)
+    {
+        var state = TestClusters.CreateState([Running(1), Refusing(2), Refusing(3)], writable: false);
+        var rollback = new RecordedRestore(state.TakenAt.AddMinutes(-1), new SnapshotRestore(7, 2, 3101, 11));
+
+        var explained = ExplainedAlerts.Find(Diagnosis.Diagnose(state with { Restores = hasRolledBack ? [rollback] : [] }));
+
+        explained.Intersect([("EtcdEndpointDown", "m2:2379"), ("EtcdEndpointDown", "m3:2379")]).Should().HaveCount(alertCount);
+    }
+
+    [Theory]
     [InlineData(0, "Do not start, add or replace")]
     [InlineData(3, "Start the proxy")]
     public void Rollback_holds_back_the_members_behind_a_load_balancer_but_not_the_load_balancer(int running, string step)
