@@ -21,13 +21,17 @@ route:
       repeat_interval: 1m
     - matchers: [severity = info]
       receiver: nobody
-    # One page per cluster, containing all of its critical alerts.
+    # At most two pages per cluster, which together contain all of its critical alerts.
     - matchers: [severity = critical]
       receiver: pager
       group_by: [etcd_cluster, cluster]
       group_wait: 10s
       group_interval: 1m
       repeat_interval: 4h
+      routes:
+        # Outages and damaged data form their own group. PagerDuty opens one incident for each group, and does not ring again for an
+        # incident that someone has acknowledged, such as a slow disk.
+        - matchers: [alertname =~ "EtcdClusterWritesFailing|EtcdClusterReadsFailing|EtcdQuorumLost|EtcdNoLeader|EtcdWriteErrorBudgetBurn|EtcdAlarmNoSpace|EtcdClusterNotMonitored|EtcdSplitBrain|EtcdConsistencyViolation|EtcdDataRolledBack|EtcdAlarmCorrupt"]
 
 # These rules inhibit only redundant alerts. An alert about a cause never inhibits an alert about a symptom.
 # Alertmanager treats a label that is missing from both alerts as equal, so each rule requires its identifying label to be present.
@@ -44,8 +48,8 @@ inhibit_rules:
     target_matchers: [alertname = EtcdTermDivergence, etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
   # A critical alert inhibits the warning for the same condition. If other labels tell your members apart, add them to the first rule.
-  - source_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = critical, instance != ""]
-    target_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = warning, instance != ""]
+  - source_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow", severity = critical, instance != ""]
+    target_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow", severity = warning, instance != ""]
     equal: [alertname, cluster, job, instance, namespace, pod, node, etcd_cluster, etcd_member]
   - source_matchers: [alertname = EtcdDiskSpaceLow, severity = critical, instance != ""]
     target_matchers: [alertname = EtcdDiskSpaceLow, severity = warning, instance != ""]
@@ -64,7 +68,7 @@ inhibit_rules:
 receivers:
   - name: nobody
   - name: pager
-    webhook_configs: [{ url: "http://127.0.0.1:9099/pager" }] # your pager: pagerduty_configs, opsgenie_configs, ...
+    webhook_configs: [{ url: "http://127.0.0.1:9099/pager" }] # your pager: pagerduty_configs, pushover_configs, ...
   - name: tickets
     webhook_configs: [{ url: "http://127.0.0.1:9099/tickets" }] # your ticket queue or chat
   - name: watchdog
@@ -72,20 +76,20 @@ receivers:
 
   # Three receivers that use the notification template. Fill in your values, and name one in a route instead of pager or tickets.
   # If etcd.tmpl is missing, "template" would drop the notification, whereas an empty "block" prints nothing. The part in brackets then
-  # keeps the title from being empty, which PagerDuty rejects.
+  # still names the alert and the cluster.
   - name: slack
     slack_configs:
       - api_url: https://hooks.slack.com/services/YOUR/WEBHOOK/URL
         send_resolved: true
-        title: '{{ block "etcd.slack.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+        title: '{{ block "etcd.slack.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
         title_link: '{{ block "etcd.slack.title_link" . }}{{ end }}'
-        fallback: '{{ block "etcd.slack.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+        fallback: '{{ block "etcd.slack.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
         text: '{{ block "etcd.slack.text" . }}{{ end }}'
         mrkdwn_in: [pretext] # Not text, so that * and _ in a name are not formatting.
   - name: pagerduty
     pagerduty_configs:
       - routing_key: YOUR-INTEGRATION-KEY
-        description: '{{ block "etcd.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+        description: '{{ block "etcd.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
         details: { firing: '{{ block "etcd.text" . }}{{ end }}', resolved: "" }
   - name: email
     email_configs:
@@ -93,6 +97,6 @@ receivers:
         from: alertmanager@example.com
         smarthost: smtp.example.com:587
         send_resolved: true
-        headers: { Subject: '{{ block "etcd.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]' }
+        headers: { Subject: '{{ block "etcd.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]' }
         text: '{{ block "etcd.text" . }}{{ end }}'
         html: ""

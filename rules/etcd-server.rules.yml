@@ -2,7 +2,8 @@
 # "etcd-probe-exporter rules --help" lists the keys. You can also edit this file, but generating it again replaces your edits.
 #
 # These critical alerts page, by group. Warnings open a ticket.
-#   etcd-server               EtcdWalFsyncSlow, EtcdBackendCommitSlow, EtcdDiskStalled, EtcdDatabaseFillingUp
+#   etcd-server               EtcdWalFsyncSlow, EtcdWalFsyncStalled, EtcdBackendCommitSlow, EtcdDiskStalled
+#                             EtcdDatabaseFillingUp
 #
 # Alerts based on etcd's own metrics. Each member is evaluated separately. If the metrics are scraped through the exporter (/sd/etcd), these
 # alerts cannot fire while the exporter is down, and EtcdClusterNotMonitored pages instead.
@@ -40,23 +41,21 @@ groups:
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
-  # for 5m, so one of these must hold too:
-  #   1. The slowest fsyncs of the last 90s reach the next bucket bound. The 90s are shorter than the "for" duration, and longer than a minute,
-  #      so a disk that stalls every minute pages. If they hold only one scrape, irate() uses the last two.
-  #   2. The mean of those 90s exceeds the threshold.
-  #   3. Several fsyncs were slow, and now none completes.
+  # Pages if a member's disk is slow, and is still so after the "for" duration.
+  # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
+  # exceeds the next bucket bound. A stalled disk completes few fsyncs, so the p99 of a busy member misses them.
+  # The first half keeps one hiccup from paging: the last 90s had a long fsync, or the latest mean is above the threshold. The 90s are shorter
+  # than the "for" duration, and longer than a minute, so a disk that is slow every minute pages. irate() applies if they hold only one scrape.
   - alert: EtcdWalFsyncSlow
     expr: |-
       label_replace(label_join(
-        histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
-          and (
-            histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.512
-              or (rate(etcd_disk_wal_fsync_duration_seconds_sum[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count[1m30s])
-                or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m])) > 0.5
-              or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[5m]) >= 2
-                and ignoring (le) irate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) == 0
-          ),
+        (
+          histogram_quantile(1, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.512
+            or irate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / irate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.5
+        ) and (
+          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+            or rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[2m]) - ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[2m]) > 0.02
+        ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
     keep_firing_for: 2m
@@ -65,11 +64,50 @@ groups:
     annotations:
       summary: etcd member WAL fsync latency is very high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 500ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold 500ms).
         Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Reduce other I/O on its disk.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Warns at once after an fsync above 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
+  # The first operand only provides the length: the time that the member spent in fsyncs between two scrapes.
+  - alert: EtcdWalFsyncStalled
+    expr: |-
+      label_replace(label_join(
+        (
+          max_over_time(idelta(etcd_disk_wal_fsync_duration_seconds_sum[5m])[5m:1s]) > 8.192
+            or 0 * sum without (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
+        ) and increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[5m]) >= 1,
+      "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
+    keep_firing_for: 2m
+    labels:
+      severity: warning
+    annotations:
+      summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
+      description: >-
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): a WAL fsync stalled for {{ if gt $value 0.0 }}up to {{ $value | printf "%.0f" }}s{{ else }}over 8s{{ end }}. Clients may have lost their leases.
+        Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over.
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Pages for the third such fsync in 15m.
+  - alert: EtcdWalFsyncStalled
+    expr: |-
+      label_replace(label_join(
+        increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[15m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[15m]) >= 3,
+      "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
+    keep_firing_for: 2m
+    labels:
+      severity: critical
+    annotations:
+      summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
+      description: >-
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s in the last 15 minutes. Clients may have lost their leases.
+        Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over.{{ end }}
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncStalled{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
   - alert: EtcdBackendCommitSlow
@@ -94,17 +132,18 @@ groups:
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdBackendCommitSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
-  # does not apply, because a quiet member may have nothing to commit.
+  # The same page for backend commits, with two differences. A commit counts as long only from four times the threshold, because it makes two
+  # fdatasync calls, and compactions prolong single commits. The range is 75s, so that one minute of other I/O on the node does not page.
   - alert: EtcdBackendCommitSlow
     expr: |-
       label_replace(label_join(
-        histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
-          and (
-            histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.256
-              or (rate(etcd_disk_backend_commit_duration_seconds_sum[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count[1m30s])
-                or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m])) > 0.25
-          ),
+        (
+          histogram_quantile(1, rate(etcd_disk_backend_commit_duration_seconds_bucket[1m15s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.256
+            or irate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / irate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.25
+        ) and (
+          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+            or rate(etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"}[2m]) - ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{le="1.024"}[2m]) > 0.02
+        ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
     keep_firing_for: 2m
@@ -113,7 +152,7 @@ groups:
     annotations:
       summary: etcd member backend commit latency is very high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 250ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the slowest backend commits take about {{ $value | humanizeDuration }} (threshold 250ms).
         Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Reduce other I/O on its disk.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -147,17 +186,24 @@ groups:
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdDiskStalled{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Warns if fewer members have the histograms for the alerts above than respond to an exporter's reads. Proxies and kine have no member_info.
-  # The last operand finds a site's own etcd job, whose labels match no cluster. Its members could belong to any of them.
+  # The targets of a site's own etcd job match no cluster, so etcd_server_id tells which members they are. If the job drops that series, its
+  # targets could be any cluster's, and the last operand applies.
   - alert: EtcdDiskMetricsMissing
     expr: |-
       max by (etcd_cluster) (count by (job, instance, etcd_cluster) (group by (job, instance, etcd_cluster, member_id) (
         etcd_probe_member_info and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+          unless on (member_id) label_replace(
+            etcd_server_id and ignoring (le, server_id) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"})
+              unless on (etcd_cluster) last_over_time(etcd_probe_endpoint_configured[10m]),
+            "member_id", "$1", "server_id", "(.+)"
+          )
       ))) > (
         count by (etcd_cluster) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"})
           or 0 * group by (etcd_cluster) (etcd_probe_member_info)
       ) unless on () (
         etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"}
-          unless on (etcd_cluster) etcd_probe_endpoint_configured
+          unless ignoring (le, server_id) etcd_server_id
+          unless on (etcd_cluster) last_over_time(etcd_probe_endpoint_configured[10m])
       )
     for: 10m
     keep_firing_for: 2m

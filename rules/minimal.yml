@@ -29,24 +29,57 @@ groups:
             Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
-      # One hiccup stays in a 5m range for 5m, so the slowest fsyncs of the last 90s must be slow too.
-      # 0.512 is the next bucket bound above the threshold. irate() applies if the 90s hold only one scrape.
+      # The second half is the threshold: the p99 is above it, or long fsyncs come more often than every 50s, which the p99 of a busy member misses.
+      # 0.512 is the next bucket bound. The first half keeps one hiccup from paging. irate() applies if its 90s hold only one scrape.
       - alert: EtcdWalFsyncSlow
         expr: |
-          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
-            and histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])
-              or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.512
+          histogram_quantile(1, rate(etcd_disk_wal_fsync_duration_seconds_bucket[90s])
+            or irate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.512
+          and (histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.5
+            or rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[2m])
+              - ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[2m]) > 0.02)
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
-            Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
+            Member {{ $labels.instance }}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }}.
             Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
             Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
-      # The same warning for backend commits.
+      # An fsync took over 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
+      # The first half only provides the length: the time that the member spent in fsyncs between two scrapes.
+      - alert: EtcdWalFsyncStalled
+        expr: |
+          (max_over_time(idelta(etcd_disk_wal_fsync_duration_seconds_sum[5m])[5m:1s]) > 8.192
+            or 0 * sum without (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}))
+          and increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m])
+            - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[5m]) >= 1
+        labels: { severity: warning }
+        annotations:
+          summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
+          description: >-
+            Member {{ $labels.instance }}: a WAL fsync stalled for {{ if gt $value 0.0 }}up to {{ $value | printf "%.0f" }}s{{ else }}over 8s{{ end }}.
+            Clients may have lost their leases.
+            Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
+          runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
+
+      # The third such fsync in 15m pages.
+      - alert: EtcdWalFsyncStalled
+        expr: |
+          increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[15m])
+            - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[15m]) >= 3
+        labels: { severity: critical }
+        annotations:
+          summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
+          description: >-
+            Member {{ $labels.instance }}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s in the last 15 minutes.
+            Clients may have lost their leases.
+            Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
+          runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
+
+      # The warning of EtcdWalFsyncSlow, for backend commits.
       - alert: EtcdBackendCommitSlow
         expr: |
           histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.025
@@ -62,18 +95,21 @@ groups:
             Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
-      # The same page for backend commits.
+      # Its page, for backend commits. Compactions prolong single commits, so only those of four times the threshold are counted.
+      # The range is 75s, so that one minute of other I/O on the node does not page.
       - alert: EtcdBackendCommitSlow
         expr: |
-          histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
-            and histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket[90s])
-              or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.256
+          histogram_quantile(1, rate(etcd_disk_backend_commit_duration_seconds_bucket[75s])
+            or irate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.256
+          and (histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) > 0.25
+            or rate(etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"}[2m])
+              - ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{le="1.024"}[2m]) > 0.02)
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
-            Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
+            Member {{ $labels.instance }}: the slowest backend commits take about {{ $value | humanizeDuration }}.
             Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
             Move its clients to faster members, if any. Reduce other I/O on its disk.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
@@ -96,17 +132,24 @@ groups:
           runbook_url: etcd-probe-exporter runbook EtcdDiskStalled
 
       # The rules above have no data: fewer members have both histograms than respond to reads. Delete this rule if you cannot scrape etcd.
-      # The last operand finds a site's own etcd job, whose labels match no cluster.
+      # The targets of a site's own etcd job match no cluster, so etcd_server_id tells which members they are. If the job drops that series, its
+      # targets could be any cluster's, and the last operand applies.
       - alert: EtcdDiskMetricsMissing
         expr: |
           max by (etcd_cluster) (count by (etcd_cluster, instance) (group by (etcd_cluster, instance, member_id) (
             etcd_probe_member_info and on (etcd_cluster, etcd_endpoint, instance) etcd_probe_success{operation="get"} == 1
+              unless on (member_id) label_replace(
+                etcd_server_id and ignoring (le, server_id) (
+                  etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket
+                ) unless on (etcd_cluster) last_over_time(etcd_probe_endpoint_configured[10m]),
+                "member_id", "$1", "server_id", "(.+)")
           ))) > (
             count by (etcd_cluster) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket)
               or 0 * group by (etcd_cluster) (etcd_probe_member_info)
           ) unless on () (
             etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} and etcd_disk_backend_commit_duration_seconds_bucket
-              unless on (etcd_cluster) etcd_probe_endpoint_configured
+              unless ignoring (le, server_id) etcd_server_id
+              unless on (etcd_cluster) last_over_time(etcd_probe_endpoint_configured[10m])
           )
         for: 10m
         labels: { severity: warning }

@@ -23,7 +23,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'x:2381', node: x }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member m0 (prod): p99 WAL fsync latency is about 1.019s (threshold 500ms). Do now: Step for m0."
+              description: "Member m0 (prod): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: Step for m0."
               diagnosis: "m0 is slow."
               first_step: "Step for m0."
               runbook_url: "http://a:10379/runbooks/EtcdWalFsyncSlow?cluster=prod"
@@ -48,7 +48,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, job: etcd, instance: 'x:2381', node: x }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member x:2381 (prod): p99 WAL fsync latency is about 1.019s (threshold 500ms). Do now: Step for m0."
+              description: "Member x:2381 (prod): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: Step for m0."
               diagnosis: "m0 is slow."
               first_step: "Step for m0."
               runbook_url: "http://a:10379/runbooks/EtcdWalFsyncSlow?cluster=prod"
@@ -73,7 +73,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_member: m1, job: etcd, instance: 'x:2381', node: x }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member m1 (prod): p99 WAL fsync latency is about 1.019s (threshold 500ms). Do now: If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Reduce other I/O on its disk."
+              description: "Member m1 (prod): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If it is the leader and another voter's disk is several times faster, transfer leadership. Move its clients to faster members, if any. Reduce other I/O on its disk."
               diagnosis: "m0 is slow."
               first_step: ""
               runbook_url: "http://a:10379/runbooks/EtcdWalFsyncSlow?cluster=prod"

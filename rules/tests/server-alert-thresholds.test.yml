@@ -185,7 +185,7 @@ tests:
         exp_samples:
           - { labels: '{instance="above"}', value: 1 }
           - { labels: '{instance="two-percent"}', value: 1 }
-  - name: 'EtcdWalFsyncSlow (critical): fires for a slow disk that then hangs'
+  - name: 'EtcdDiskStalled: fires for a slow disk that then hangs'
     interval: 15s
     input_series:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="hangs",job="etcd",le="0.512"}', values: '0x60' }
@@ -193,9 +193,12 @@ tests:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="hangs",job="etcd",le="+Inf"}', values: '0 5 10x58' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{instance="hangs",job="etcd"}', values: '0 4 8x58' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="hangs",job="etcd"}', values: '0 5 10x58' }
+      - { series: 'etcd_server_has_leader{instance="hangs",job="etcd"}', values: '1x60' }
+      - { series: 'etcd_server_proposals_committed_total{instance="hangs",job="etcd"}', values: '0 5 10x58' }
+      - { series: 'etcd_server_proposals_committed_total{instance="other",job="etcd"}', values: '0+5x60' }
     promql_expr_test:
-      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}[1h]))'
-        eval_time: 2m15s
+      - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdDiskStalled",alertstate="firing",severity="critical"}[1h]))'
+        eval_time: 3m
         exp_samples:
           - { labels: '{instance="hangs"}', value: 1 }
   - name: 'EtcdWalFsyncSlow (critical): with one scrape a minute, fires for a slow disk and not for a single stall'

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Recorder;
 using EtcdProbeExporter.Recorder.Diagnoses;
 
 var (mode, names) = args is ["--diagnosis" or "--replay" or "--check", ..] ? (args[0], args[1..]) : ("", args);
-Scenario[] scraped = [.. Scenarios.All, .. DashboardScenarios.All];
+Scenario[] scraped = [.. Scenarios.All, .. BusyDiskScenarios.All, .. DashboardScenarios.All];
 var known = (mode switch
 {
     "" => scraped.Select(s => s.Name),

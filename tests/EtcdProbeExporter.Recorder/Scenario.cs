@@ -12,6 +12,9 @@ internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun
     /// <summary>Whether a client writes through each member every two seconds. Otherwise, only the probes write.</summary>
     public bool HasClients { get; init; } = true;
 
+    /// <summary>Whether the members have simulated disks, and the clients write about 30 times per second. Requires gcc.</summary>
+    public bool IsBusy { get; init; }
+
     /// <summary>Whether an additional exporter reaches the members through <see cref="ScenarioRun.Relays"/>.</summary>
     public bool HasRelayedExporter { get; init; }
 

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Faults;
+using EtcdProbeExporter.Harness.Load;
 
 namespace EtcdProbeExporter.Recorder;
 
@@ -43,6 +44,11 @@ internal sealed class ScenarioRun : IAsyncDisposable
         await using var run = new ScenarioRun();
         await run.StartEtcdAsync(scenario);
         await run.StartExportersAsync(scenario);
+        if (scenario.IsBusy)
+        {
+            run.Own(new WriteLoad(run.Etcd.Members, clients: 6, valueBytes: 256, interval: TimeSpan.FromMilliseconds(190)));
+        }
+
         var duration = Recording.FaultAt + scenario.Duration;
         var metrics = scenario.IsForDashboards ? ScrapeTarget.DashboardMetrics : ScrapeTarget.RuleMetrics;
         var scrapes = Task.WhenAll(run.CreateTargets().Select(target => target.RecordAsync(duration, metrics)));
@@ -106,7 +112,7 @@ internal sealed class ScenarioRun : IAsyncDisposable
         string[] arguments = [.. scenario.EtcdArguments, .. scenario.HasExpiringCertificates ? CreateExpiringPeerArguments() : []];
         Etcd = Own(await EtcdCluster.StartAsync(
             scenario.Members, arguments, release: scenario.IsStatusDenied ? EtcdRelease.RootOnlyStatus : null,
-            usesNamespaces: scenario.IsStatusDenied, testsElections: true));
+            usesNamespaces: scenario.IsStatusDenied, testsElections: true, hasSimulatedDisks: scenario.IsBusy));
         if (scenario.IsForDashboards)
         {
             await Etcd.MoveLeaderAsync(Etcd.Members[0]);

@@ -116,7 +116,7 @@ internal static class Scenarios
         },
 
         // This healthy cluster is replayed next to each of the others, so it must last as long as the longest.
-        new("unrelated-cluster", Minutes(8), _ => Task.CompletedTask),
+        new("unrelated-cluster", Minutes(10), _ => Task.CompletedTask),
     ];
 
     public static async Task HangAsync(Task<IAsyncDisposable> fault, TimeSpan duration)

@@ -13,8 +13,11 @@ alertmanager:
         - matchers: ['alertname =~ "Etcd.+"', 'severity = "critical"']
           receiver: pager
           group_by: [etcd_cluster, cluster]
-          group_wait: 30s
+          group_wait: 10s
           group_interval: 30s
+          routes:
+            # Outages and damaged data form their own group, so that they page even after a slow disk was acknowledged.
+            - matchers: ['alertname =~ "EtcdClusterWritesFailing|EtcdClusterReadsFailing|EtcdQuorumLost|EtcdNoLeader|EtcdWriteErrorBudgetBurn|EtcdAlarmNoSpace|EtcdClusterNotMonitored|EtcdSplitBrain|EtcdConsistencyViolation|EtcdDataRolledBack|EtcdAlarmCorrupt"']
         # The stack's default route.
         - matchers: ['alertname = "Watchdog"']
           receiver: "null"
@@ -25,5 +28,5 @@ alertmanager:
       - name: pager
         pagerduty_configs:
           - routing_key: YOUR-INTEGRATION-KEY # EDIT
-            description: '{{ block "etcd.title" . }}{{ end }} [{{ or .CommonLabels.alertname "several etcd alerts" }}]'
+            description: '{{ block "etcd.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
             details: { firing: '{{ block "etcd.text" . }}{{ end }}', resolved: "" }

@@ -31,11 +31,11 @@ spec:
         - { name: etcd_cluster, matchType: "!=", value: "" }
     - equal: ["alertname","cluster","job","instance","namespace","pod","node","etcd_cluster","etcd_member"]
       sourceMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdBackendCommitSlow" }
+        - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow" }
         - { name: severity, matchType: "=", value: "critical" }
         - { name: instance, matchType: "!=", value: "" }
       targetMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdBackendCommitSlow" }
+        - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow" }
         - { name: severity, matchType: "=", value: "warning" }
         - { name: instance, matchType: "!=", value: "" }
     - equal: ["cluster","job","instance","resource"]

@@ -9,6 +9,9 @@ internal static class LatencyLimits
     /// <summary>The p99 of WAL fsyncs that etcd recommends staying below (etcd FAQ, "failed to send out heartbeat on time").</summary>
     public static readonly TimeSpan RecommendedFsync = TimeSpan.FromMilliseconds(10);
 
+    /// <summary>An fsync above etcd's highest bucket bound can outlast a client's lease, and fires EtcdWalFsyncStalled.</summary>
+    public static readonly TimeSpan LeaseEndingFsync = TimeSpan.FromMilliseconds(8192);
+
     /// <summary>Puts that keep taking this long make the endpoint's state <c>slow</c>.</summary>
     public static readonly TimeSpan SlowStatePut = TimeSpan.FromSeconds(1);
 
@@ -17,6 +20,9 @@ internal static class LatencyLimits
 
     /// <summary>The same for the p99 of fsyncs and commits.</summary>
     public static readonly TimeSpan FrequentSamplingDisk = TimeSpan.FromMilliseconds(25);
+
+    /// <summary>The same for a single fsync or commit. This is the default of the paging alert for fsyncs.</summary>
+    public static readonly TimeSpan FrequentSamplingStall = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The same for the peer round-trip time.</summary>
     public static readonly TimeSpan FrequentSamplingPeer = TimeSpan.FromMilliseconds(150);

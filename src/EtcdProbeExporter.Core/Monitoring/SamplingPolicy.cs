@@ -31,8 +31,8 @@ internal static class SamplingPolicy
 
     /// <summary>Returns whether the member's own metrics show a slow disk or peer.</summary>
     public static bool HasHighLatency(MemberMetricsSummary? metrics) => metrics is not null
-        && (metrics.WalFsync?.P99 >= LatencyLimits.FrequentSamplingDisk || metrics.BackendCommit?.P99 >= LatencyLimits.FrequentSamplingDisk
-            || metrics.HasLongFsync
+        && (IsSlowDisk(metrics.WalFsync)
+            || IsSlowDisk(metrics.BackendCommit)
             || metrics.PeerRoundTrips.Any(static peer => !peer.IsSinceStart && peer.Latency.P99 >= LatencyLimits.FrequentSamplingPeer));
 
     /// <summary>Returns whether the endpoint is a single member that may serve its metrics.</summary>
@@ -111,6 +111,9 @@ internal static class SamplingPolicy
         var members = endpoints.Select(e => e.Probes).Where(probes => probes is { Status: not null, Kind: EndpointKind.Member }).ToList();
         return members.Find(probes => probes.Status!.ClaimsLeadership) ?? members.FirstOrDefault();
     }
+
+    private static bool IsSlowDisk(LatencyHistogram? latency) =>
+        latency?.P99 >= LatencyLimits.FrequentSamplingDisk || latency?.LongestAtLeast >= LatencyLimits.FrequentSamplingStall;
 
     private static bool WasRequestedSince(MemberMetricsHistory history, Instant since) => history.LastRequestedAt >= since;
 }

@@ -53,6 +53,7 @@ internal static class AlertCatalog
     public static readonly Alert BackupOld = Get("EtcdBackupOld");
     public static readonly Alert BackupSmall = Get("EtcdBackupSmall");
     public static readonly Alert WalFsyncSlowTicket = Get("EtcdWalFsyncSlow", "ticket");
+    public static readonly Alert WalFsyncStalledTicket = Get("EtcdWalFsyncStalled", "ticket");
     public static readonly Alert BackendCommitSlowTicket = Get("EtcdBackendCommitSlow", "ticket");
     public static readonly Alert PeerNetworkSlow = Get("EtcdPeerNetworkSlow");
     public static readonly Alert HeartbeatsLate = Get("EtcdHeartbeatsLate");
@@ -71,7 +72,7 @@ internal static class AlertCatalog
 
     // A leader sends no heartbeat while it waits for an fsync, and its followers then start an election.
     public static readonly IReadOnlyList<Alert> DiskLatencyAlerts =
-        [WalFsyncSlowTicket, BackendCommitSlowTicket, HeartbeatsLate, FrequentLeaderChanges];
+        [WalFsyncSlowTicket, WalFsyncStalledTicket, BackendCommitSlowTicket, HeartbeatsLate, FrequentLeaderChanges];
     public static readonly IReadOnlyList<Alert> DiskAlerts = [DiskStalled, .. DiskLatencyAlerts];
     public static readonly IReadOnlyList<Alert> BudgetAlerts =
         [Get("EtcdWriteErrorBudgetBurn", "page"), Get("EtcdWriteLatencyBudgetBurn", "page")];

@@ -131,10 +131,11 @@ internal static class RuleGenerator
     private static string FormatMatchers(string before, string matchers, string after) =>
         matchers.Trim().TrimEnd(',') is { Length: > 0 } trimmed ? before + trimmed + after : "";
 
-    private static string FindBucketBound(string[] keyAndBounds, RuleValues values)
+    private static string FindBucketBound(string[] arguments, RuleValues values)
     {
-        var threshold = Math.Round(values.GetNumber(keyAndBounds[0]), 9);
-        return keyAndBounds.Skip(1).FirstOrDefault(bound => double.Parse(bound) >= threshold, keyAndBounds[^1]);
+        var threshold = Math.Round(values.GetNumber(arguments[0]) * double.Parse(arguments[1]), 9);
+        var bounds = arguments[2..];
+        return bounds.FirstOrDefault(bound => double.Parse(bound) >= threshold, bounds[^1]);
     }
 
     /// <summary>Puts the observation and the step on a line each. A YAML parser turns the line break back into a space.</summary>

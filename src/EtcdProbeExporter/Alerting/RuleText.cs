@@ -35,7 +35,9 @@ internal enum RuleTextPartKind
 
     ForInWords,
 
-    /// <summary>The first bucket bound that is not below a setting, or else the last. The argument is <c>KEY,BOUND,BOUND</c>.</summary>
+    /// <summary>
+    /// The first bucket bound that is not below a multiple of a setting, or else the last. The argument is <c>KEY,FACTOR,BOUND,BOUND</c>.
+    /// </summary>
     BucketBound,
 
     /// <summary>The comma-separated labels in the argument, with <c>cluster_labels</c> expanded and duplicates removed.</summary>

@@ -39,9 +39,9 @@ internal sealed partial class RuleTextParser(string ruleName, string? forKey = n
             return Parse(phrase.ToString(), isAnnotation);
         }
 
-        if (name.Split(" in ") is [var key, var list] && FindSettingKind(key) == "duration" && Phrases[list] is YamlSequenceNode bounds)
+        if (name.Split(" in ") is [var product, var list] && Phrases[list] is YamlSequenceNode bounds)
         {
-            return [new(RuleTextPartKind.BucketBound, $"{key},{string.Join(',', bounds)}")];
+            return ResolveBucketBound(product, bounds);
         }
 
         if (name.Split('_') is ["range", var range] && PrometheusDuration.Parse(range) is (_, null))
@@ -56,6 +56,14 @@ internal sealed partial class RuleTextParser(string ruleName, string? forKey = n
             "duration" or "edge" or "share" or "number" => [new(RuleTextPartKind.Number, name)],
             _ => ResolveLabels(name),
         };
+    }
+
+    private static RuleTextPart[]? ResolveBucketBound(string product, YamlSequenceNode bounds)
+    {
+        var operands = product.Split(" * ");
+        var key = operands[^1];
+        var factor = operands.Length == 1 ? "1" : operands[0];
+        return FindSettingKind(key) == "duration" ? [new(RuleTextPartKind.BucketBound, $"{key},{factor},{string.Join(',', bounds)}")] : null;
     }
 
     private static RuleTextPart[]? ResolveMatchers(string key, RuleTextPartKind kind) =>

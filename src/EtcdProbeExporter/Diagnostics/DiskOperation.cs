@@ -9,14 +9,31 @@ namespace EtcdProbeExporter.Diagnostics;
 /// process that pauses.
 /// </summary>
 /// <param name="Threshold">The thresholds of its alert, from <c>Alerting/Templates/settings.yml</c>.</param>
+/// <param name="StallFactor">The multiple of the critical threshold from which its alert counts one operation as a stall.</param>
 /// <param name="InWindow">Selects the operations of about the last minute.</param>
 /// <param name="Recent">Selects the operations of the last few seconds.</param>
 internal sealed record DiskOperation(
     string Name,
     LatencyThreshold Threshold,
+    int StallFactor,
     Func<MemberMetricsSummary, LatencyHistogram?> InWindow,
     Func<MemberMetricsSummary, LatencyHistogram?> Recent)
 {
+    /// <summary>The alert pages if stalls keep coming more often than this, however many fast operations there are.</summary>
+    public static readonly TimeSpan PagingStallInterval = TimeSpan.FromSeconds(50);
+
+    public TimeSpan StallLength => StallFactor * Threshold.Critical;
+
+    public long CountStalls(LatencyHistogram? latency) => latency?.CountAbove(StallLength) ?? 0;
+
+    /// <summary>Returns whether the window has stalls at the rate at which the alert pages. One stall has no rate.</summary>
+    public bool HasFrequentStalls(MemberMetricsSummary metrics) =>
+        CountStalls(InWindow(metrics)) is > 1 and var count && metrics.Window < count * PagingStallInterval;
+
+    /// <summary>Returns whether the last few seconds had a stall, and the window had an earlier one.</summary>
+    public bool HasStalledAgain(MemberMetricsSummary metrics) =>
+        CountStalls(Recent(metrics)) is > 0 and var recent && CountStalls(InWindow(metrics)) > recent;
+
     /// <summary>Returns whether the p99 is above the warning threshold.</summary>
     public bool IsAboveThreshold(MemberMetricsSummary metrics) => Threshold.Evaluate(GetSlower(metrics)) is not null;
 

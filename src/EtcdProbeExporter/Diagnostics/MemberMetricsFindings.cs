@@ -19,6 +19,7 @@ internal static class MemberMetricsFindings
             .. CheckDisk(thresholds.WalFsync, AlertCatalog.WalFsyncSlowTicket, members, state),
             .. CheckPeerNetwork(members, state, thresholds),
             .. CheckDisk(thresholds.BackendCommit, AlertCatalog.BackendCommitSlowTicket, members, state),
+            .. DiskStallFindings.Evaluate(members, state, thresholds),
             .. members.SelectMany(member => CheckMember(member, state, thresholds)),
         ];
     }

@@ -18,10 +18,11 @@ internal sealed class Thresholds(IReadOnlyDictionary<string, double> overrides)
 
     public IReadOnlyDictionary<string, double> Overrides => overrides;
 
-    public DiskOperation WalFsync => field ??= new("WAL fsync", GetLatencies("EtcdWalFsyncSlow"), m => m.WalFsync, m => m.RecentWalFsync);
+    public DiskOperation WalFsync =>
+        field ??= new("WAL fsync", GetLatencies("EtcdWalFsyncSlow"), StallFactor: 1, m => m.WalFsync, m => m.RecentWalFsync);
 
     public DiskOperation BackendCommit =>
-        field ??= new("backend commit", GetLatencies("EtcdBackendCommitSlow"), m => m.BackendCommit, m => m.RecentBackendCommit);
+        field ??= new("backend commit", GetLatencies("EtcdBackendCommitSlow"), StallFactor: 4, m => m.BackendCommit, m => m.RecentBackendCommit);
 
     public LatencyThreshold PeerRoundTrip => field ??= new(GetDuration("EtcdPeerNetworkSlow.ticket"), TimeSpan.MaxValue);
 

@@ -18,6 +18,7 @@ internal sealed class TrialCluster : EtcdCluster
             UsesPeerTls = plan.HasExpiringPeerCertificates,
             UsesNamespaces = plan.UsesNamespaces,
             UsesPeerRelays = plan.UsesPeerRelays,
+        HasSimulatedDisks = plan.HasSimulatedDisks,
             Advertise = plan.Quirks.HasFlag(DeploymentQuirks.AdvertisesLocalhost) ? url => $"http://localhost:{new Uri(url).Port}" : null,
         }) => (Plan, Credentials, _peerCertificates) = (plan, credentials, plan.HasExpiringPeerCertificates ? new() : null);
 
@@ -81,11 +82,6 @@ internal sealed class TrialCluster : EtcdCluster
             var path = Directory.CreateDirectory(GetDataDirectory(Members[0])).FullName;
             await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=640m,mode=700", "tmpfs", path]);
             _mountPoint = path;
-        }
-
-        foreach (var member in Members.Where(_ => Plan.HasSimulatedDisks))
-        {
-            member.Disk = await SimulatedDisk.CreateAsync(Path.Combine(DataDirectory, member.Name + ".latency"));
         }
 
         await base.StartMembersAsync();

@@ -21,6 +21,8 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
     public const string Email = "email";
 
     private readonly ConcurrentDictionary<string, Notification> _latest = new();
+    private readonly ConcurrentDictionary<string, bool> _openIncidents = new();
+    private readonly ConcurrentQueue<Notification> _pages = new();
     private readonly (int Http, int Smtp) _ports = (Ports.Next(), Ports.Next());
     private readonly WebApplication _app;
 
@@ -39,6 +41,15 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
     /// <summary>The latest notification by channel.</summary>
     public IReadOnlyDictionary<string, Notification> Latest => new Dictionary<string, Notification>(_latest);
 
+    /// <summary>
+    /// The notifications for which a phone rings. PagerDuty appends a trigger to the open incident with the same deduplication key, which
+    /// Alertmanager derives from the group (notify/pagerduty/pagerduty.go).
+    /// </summary>
+    public IReadOnlyList<Notification> Pages => [.. _pages];
+
+    /// <summary>The address to set as Alertmanager's <c>pagerduty_url</c>.</summary>
+    public string PagerDutyUrl => $"http://127.0.0.1:{_ports.Http}/{PagerDuty}";
+
     public static async Task<NotificationInbox> StartAsync()
     {
         var inbox = new NotificationInbox();
@@ -56,7 +67,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
             .Replace("  - name: email\n", "", StringComparison.Ordinal)
             .Replace("https://hooks.slack.com", $"http://127.0.0.1:{_ports.Http}", StringComparison.Ordinal)
             .Replace("smtp.example.com:587", $"127.0.0.1:{_ports.Smtp}", StringComparison.Ordinal)
-            + $"global: {{ pagerduty_url: 'http://127.0.0.1:{_ports.Http}/{PagerDuty}', smtp_require_tls: false }}\n";
+            + $"global: {{ pagerduty_url: '{PagerDutyUrl}', smtp_require_tls: false }}\n";
     }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
@@ -70,10 +81,26 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
         }
         else
         {
-            _latest[PagerDuty] = new($"{body["payload"]!["summary"]}", $"{body["payload"]!["custom_details"]!["firing"]}");
+            ReceivePagerDutyEvent(body);
         }
 
         await context.Response.WriteAsync("ok");
+    }
+
+    private void ReceivePagerDutyEvent(JsonNode body)
+    {
+        var notification = new Notification($"{body["payload"]!["summary"]}", $"{body["payload"]!["custom_details"]!["firing"]}");
+        var key = $"{body["dedup_key"]}";
+        if ($"{body["event_action"]}" == "resolve")
+        {
+            _openIncidents.TryRemove(key, out _);
+        }
+        else if (_openIncidents.TryAdd(key, true))
+        {
+            _pages.Enqueue(notification);
+        }
+
+        _latest[PagerDuty] = notification;
     }
 
     private async Task ReceiveMailAsync(ConnectionContext connection)

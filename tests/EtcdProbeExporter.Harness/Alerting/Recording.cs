@@ -17,6 +17,9 @@ internal sealed record Recording(IReadOnlyList<RecordedSeries> Series)
     /// <summary>The time from the start of every recording to its fault.</summary>
     public static readonly TimeSpan FaultAt = TimeSpan.FromMinutes(2);
 
+    /// <summary>The length of the history that was added before the recorded samples. The fault is that much later.</summary>
+    public TimeSpan History { get; init; }
+
     public TimeSpan Duration => ScrapeInterval * (Series.Max(series => series.Values.Count) - 1);
 
     public static Recording Load(string scenario)

@@ -16,6 +16,9 @@ internal sealed record ClusterOptions(IReadOnlyList<EtcdRelease> Releases, IRead
     /// <summary>Whether peer traffic goes through relays that can add latency.</summary>
     public bool UsesPeerRelays { get; init; }
 
+    /// <summary>Whether each member has an <see cref="EtcdMember.Disk"/>. Requires gcc.</summary>
+    public bool HasSimulatedDisks { get; init; }
+
     /// <summary>Maps a member's client URL to the URLs that it advertises. By default, it advertises that URL.</summary>
     public Func<string, string>? Advertise { get; init; }
 }

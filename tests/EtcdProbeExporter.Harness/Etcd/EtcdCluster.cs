@@ -49,7 +49,7 @@ internal class EtcdCluster : IAsyncDisposable
     /// <param name="testsElections">Whether to keep etcd's election timeout. Otherwise, a busy machine causes no election.</param>
     public static async Task<EtcdCluster> StartAsync(
         int members = 3, IReadOnlyList<string>? arguments = null, string scheme = "http", string? release = null,
-        Func<string, string>? advertise = null, bool usesNamespaces = false, bool testsElections = false)
+        Func<string, string>? advertise = null, bool usesNamespaces = false, bool testsElections = false, bool hasSimulatedDisks = false)
     {
         var releases = Enumerable.Repeat(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), members).ToList();
         var options = new ClusterOptions(releases, [.. testsElections || members == 1 ? [] : LongElectionTimeout, .. arguments ?? []])
@@ -57,6 +57,7 @@ internal class EtcdCluster : IAsyncDisposable
             Scheme = scheme,
             UsesPeerTls = arguments?.Contains("--peer-cert-file") == true,
             UsesNamespaces = usesNamespaces,
+            HasSimulatedDisks = hasSimulatedDisks,
             Advertise = advertise,
         };
         var cluster = new EtcdCluster(options) { EtcdctlTimeouts = LongEtcdctlTimeouts };
@@ -245,6 +246,11 @@ internal class EtcdCluster : IAsyncDisposable
     /// <summary>Starts the initial members and waits until each serves clients, which it does only after an election.</summary>
     protected virtual async Task StartMembersAsync()
     {
+        foreach (var member in _members.Where(_ => _options.HasSimulatedDisks))
+        {
+            member.Disk = await SimulatedDisk.CreateAsync(Path.Combine(DataDirectory, member.Name + ".latency"));
+        }
+
         _members.ForEach(m => m.Start());
         await Condition.EventuallyAsync(
             () => Task.FromResult(_members.TrueForAll(m => m.Log.Contains("serving client traffic", StringComparison.Ordinal))),

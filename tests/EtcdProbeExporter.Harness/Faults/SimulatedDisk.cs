@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using EtcdProbeExporter.Harness.Processes;
 
 namespace EtcdProbeExporter.Harness.Faults;
@@ -22,6 +23,26 @@ internal sealed class SimulatedDisk
         var disk = new SimulatedDisk(await Wrapper.Value, latencyFile);
         disk.SetLatency(Normal, Normal);
         return disk;
+    }
+
+    /// <summary>Blocks every call to the disks until the same moment, as storage that is away for a while does.</summary>
+    public static async Task StallAsync(IReadOnlyList<SimulatedDisk> disks, TimeSpan duration)
+    {
+        var clock = Stopwatch.StartNew();
+        while ((int)(duration - clock.Elapsed).TotalMilliseconds is > 0 and var remaining)
+        {
+            foreach (var disk in disks)
+            {
+                disk.SetLatency(remaining);
+            }
+
+            await Task.Delay(50);
+        }
+
+        foreach (var disk in disks)
+        {
+            disk.SetLatency(Normal, Normal);
+        }
     }
 
     public void SetLatency(int milliseconds) => SetLatency((milliseconds, milliseconds), (milliseconds, milliseconds));

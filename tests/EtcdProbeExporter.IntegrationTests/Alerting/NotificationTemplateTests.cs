@@ -17,7 +17,7 @@ public sealed class NotificationTemplateTests
         alert.Annotations["dashboard_url"] = "/d/etcd-probe-disk";
 
         (await NotifyAsync(alert)).Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: Summary of EtcdWalFsyncSlow. [EtcdWalFsyncSlow]",
+            "etcd prod: Summary of EtcdWalFsyncSlow. [EtcdWalFsyncSlow in prod]",
             "Do now: Reduce I/O.\n\n- EtcdWalFsyncSlow: Member m0 is slow.\n\nRunbook: etcd-probe-exporter runbook EtcdWalFsyncSlow"));
     }
 
@@ -30,7 +30,7 @@ public sealed class NotificationTemplateTests
             CreateAlert("C", "Third. Do now: Renew the certificate.", "Newest diagnosis.", step: ""));
 
         notifications.Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: New diagnosis. [several etcd alerts]",
+            "etcd prod: New diagnosis. [A and others in prod]",
             "Do now: New step.\n\n- A: First.\n- B: Second.\n- C: Third. Also do: Renew the certificate.\n\n"
                 + "Status page: http://x:10379/\nRunbook: http://x:10379/runbooks/B"),
             options => options.Excluding(notification => notification.TitleLink));
@@ -46,7 +46,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of B. [several etcd alerts]");
+            notification.Title.Should().Be("etcd prod: Summary of B. [A and others in prod]");
             notification.Text.Should().StartWith("Do now: Own step.").And.NotContain("Old step.");
         });
     }
@@ -62,7 +62,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation. [several etcd alerts]");
+            notification.Title.Should().Be("etcd prod: Summary of EtcdConsistencyViolation. [EtcdAlarmNoSpace and others in prod]");
             notification.Text.Should().StartWith("Do now: Back up.").And.Contain("Full. Only after that: Defragment.")
                 .And.NotContain("Start m2.");
         });
@@ -81,7 +81,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be($"etcd prod: {title} [several etcd alerts]");
+            notification.Title.Should().Be($"etcd prod: {title} [EtcdDataRolledBack and others in prod]");
             notification.Text.Should().StartWith($"Do now: {step}").And.ContainAll("Check the volume.", "Start m2.");
         });
     }
@@ -109,7 +109,7 @@ public sealed class NotificationTemplateTests
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of EtcdCertificateExpiring. [EtcdCertificateExpiring]");
+            notification.Title.Should().Be("etcd prod: Summary of EtcdCertificateExpiring. [EtcdCertificateExpiring in prod]");
             notification.Text.Should().StartWith("Do now: Renew it.");
         });
     }
@@ -125,15 +125,15 @@ public sealed class NotificationTemplateTests
             var shown = pair.Key == NotificationInbox.Slack
                 ? "&lt;!channel&gt; &amp;amp; {{ .X }} Bcc: &lt;b&gt;"
                 : "<!channel> &amp; {{ .X }} Bcc: <b>";
-            pair.Value.Title.Should().Be($"etcd prod: {shown} is down. [A]");
+            pair.Value.Title.Should().Be($"etcd prod: {shown} is down. [A in prod]");
             pair.Value.Text.Should().StartWith($"Do now: Stop {shown}.\n\n- A: {shown} fails.\n");
         });
     }
 
     /// <summary>The configuration is in a directory of its own, as on Debian.</summary>
     [ToolTheory("prometheus-alertmanager")]
-    [InlineData("rules", "etcd prod: Diagnosis. [A]")]
-    [InlineData("missing", "[A]")]
+    [InlineData("rules", "etcd prod: Diagnosis. [A in prod]")]
+    [InlineData("missing", "[A in prod]")]
     public async Task Page_arrives_if_the_template_is_with_the_rules_and_also_if_it_is_missing(string rulesDirectory, string title)
     {
         var example = await File.ReadAllTextAsync(Path.Combine(RuleFiles.RulesDirectory, "alertmanager.yml"));

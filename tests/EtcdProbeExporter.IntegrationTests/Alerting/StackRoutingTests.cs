@@ -11,8 +11,8 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
 
 /// <summary>
-/// Sends the chart's alerts to a real Alertmanager with the default route of kube-prometheus-stack. Durations of 30 seconds are shortened
-/// to one second. The group interval of five minutes is unchanged, so an alert that waits for it misses the deadline.
+/// Sends the chart's alerts to a real Alertmanager with the default route of kube-prometheus-stack. Durations of up to 30 seconds are
+/// shortened to one second. The group interval of five minutes is unchanged, so an alert that waits for it misses the deadline.
 /// </summary>
 public sealed class StackRoutingTests : IAsyncLifetime
 {
@@ -119,7 +119,7 @@ public sealed class StackRoutingTests : IAsyncLifetime
               - name: 'null'
               - { name: default, webhook_configs: [{ url: '{{_receiver.Url}}/default' }] }
               - { name: pager, webhook_configs: [{ url: '{{_receiver.Url}}/pager' }] }
-            """.Replace(": 30s", ": 1s", StringComparison.Ordinal));
+            """.Replace(": 30s", ": 1s", StringComparison.Ordinal).Replace(": 10s", ": 1s", StringComparison.Ordinal));
         _alertmanager = RunningProcess.Start(
             Tools.Find("prometheus-alertmanager")!,
             [

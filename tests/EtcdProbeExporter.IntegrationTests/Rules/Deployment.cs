@@ -27,7 +27,7 @@ internal sealed record Deployment(string Name, params string[] Exporters)
 
     public static readonly Deployment WithoutMemberMetrics = new("members whose metrics cannot be read", "no-metrics")
     {
-        Edit = recorded => recorded.Where(series => !series.IsMember),
+        Edit = recorded => recorded.Series.Where(series => !series.IsMember),
         Delay = Recording.ScrapeInterval,
     };
 
@@ -39,7 +39,11 @@ internal sealed record Deployment(string Name, params string[] Exporters)
     [
         ThreeExporters,
         new("a slow and a read-only exporter", "first", "slow", "read-only"),
-        OneExporter with { Name = "an unrelated cluster of the same name", Edit = recorded => recorded.Concat(LoadUnrelatedCluster()) },
+        OneExporter with
+        {
+            Name = "an unrelated cluster of the same name",
+            Edit = recorded => recorded.Series.Concat(LoadUnrelatedCluster(recorded)),
+        },
         WithoutStalenessMarkers,
         ThreeExporters with
         {
@@ -55,13 +59,13 @@ internal sealed record Deployment(string Name, params string[] Exporters)
         {
             Name = "two rule sets",
             Teams = [OwnTeam, OtherTeam],
-            Edit = recorded => recorded.WithTeam(OwnTeam).Concat(
-                LoadUnrelatedCluster().Select(series => series.Replace("etcd_cluster=\"default\"", "etcd_cluster=\"other\""))
+            Edit = recorded => recorded.Series.WithTeam(OwnTeam).Concat(
+                LoadUnrelatedCluster(recorded).Select(series => series.Replace("etcd_cluster=\"default\"", "etcd_cluster=\"other\""))
                     .WithTeam(OtherTeam)),
         },
     ];
 
-    public Func<IEnumerable<RecordedSeries>, IEnumerable<RecordedSeries>> Edit { get; init; } = recorded => recorded;
+    public Func<Recording, IEnumerable<RecordedSeries>> Edit { get; init; } = recorded => recorded.Series;
 
     /// <summary>How much later than its deadline a page may fire. If zero, no page may fire later than with one exporter.</summary>
     public TimeSpan Delay { get; init; }
@@ -69,11 +73,17 @@ internal sealed record Deployment(string Name, params string[] Exporters)
     /// <summary>The teams that each have their own generated rule set. If empty, Prometheus loads the shipped rules.</summary>
     public IReadOnlyList<string> Teams { get; init; } = [];
 
-    public IEnumerable<RecordedSeries> SelectSeries(Recording recording) => Edit(recording.Series.Where(series =>
-        series.IsMember || series.Target == AdditionalExporter
-            || Exporters.Any(name => series.Target.StartsWith(name, StringComparison.Ordinal))));
+    public IEnumerable<RecordedSeries> SelectSeries(Recording recording) =>
+        Edit(recording with { Series = [.. recording.Series.Where(IsScraped)] });
 
-    /// <summary>Returns a healthy cluster with the same name, endpoint addresses and member names.</summary>
-    private static IEnumerable<RecordedSeries> LoadUnrelatedCluster() =>
-        OneExporter.SelectSeries(Recording.Load("unrelated-cluster")).Select(series => series.PrefixInstance("other-"));
+    /// <summary>Returns a healthy cluster with the same name, endpoint addresses, member names and history.</summary>
+    private static IEnumerable<RecordedSeries> LoadUnrelatedCluster(Recording other)
+    {
+        var recording = Recording.Load("unrelated-cluster");
+        return OneExporter.SelectSeries(other.History > TimeSpan.Zero ? BusyHistory.Add(recording) : recording)
+            .Select(series => series.PrefixInstance("other-"));
+    }
+
+    private bool IsScraped(RecordedSeries series) => series.IsMember || series.Target == AdditionalExporter
+        || Exporters.Any(name => series.Target.StartsWith(name, StringComparison.Ordinal));
 }

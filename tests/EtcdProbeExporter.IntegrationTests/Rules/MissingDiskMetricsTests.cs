@@ -17,7 +17,7 @@ public sealed class MissingDiskMetricsTests
     [InlineData("prod", "abc", "", true)] // A keep-list drops one histogram.
     [InlineData("prod", "", "abc", true)]
     [InlineData("staging", "abc", "abc", true)] // Only another probed cluster is scraped.
-    [InlineData("", "abc", "abc", false)] // The site's own job has no labels.
+    [InlineData("", "abc", "abc", false)] // The site's own job has no labels, and drops etcd_server_id.
     [InlineData("", "abc", "", true)]
     [InlineData("main", "abc", "abc", false)] // The site's own job has its own name for the cluster.
     public Task Healthy_cluster_warns_unless_each_member_has_both_histograms(string label, string fsyncs, string commits, bool warns) =>
@@ -26,6 +26,29 @@ public sealed class MissingDiskMetricsTests
             .. Probe("a", "a"), .. Probe("b", "b"), .. Probe("c", "c"), .. Scrape(label, fsyncs, commits),
             Constant("etcd_probe_endpoint_configured", "etcd_cluster=\"staging\""),
         ]);
+
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("", "abc", false)] // The site's own job has no labels.
+    [InlineData("main", "abc", false)]
+    [InlineData("", "ab", true)]
+    [InlineData("", "xyz", true)] // Only an unrelated etcd is scraped.
+    [InlineData("main", "xyz", true)]
+    [InlineData("staging", "abc", true)] // Another probed cluster was bootstrapped with the same flags, and so has the same IDs.
+    public Task Target_without_the_label_of_a_probed_cluster_counts_only_for_its_own_member(string label, string members, bool warns) =>
+        AssertAsync(warns,
+        [
+            .. Probe("a", "a"), .. Probe("b", "b"), .. Probe("c", "c"), .. Scrape(label, members, members),
+            .. members.Select(id => Constant("etcd_server_id", $"etcd_cluster=\"{label}\",instance=\"{id}\",server_id=\"{id}\"")),
+            Constant("etcd_probe_endpoint_configured", "etcd_cluster=\"staging\""),
+        ]);
+
+    [ToolFact(Tools.NewestPromtool)]
+    public Task Missed_scrape_of_another_clusters_exporter_does_not_delay_the_warning()
+    {
+        var other = Constant("etcd_probe_endpoint_configured", "etcd_cluster=\"staging\"");
+        var missedOnce = other with { Values = [.. other.Values.Select((value, i) => i == ScrapeCount / 2 ? "stale" : value)] };
+        return AssertAsync(warns: true, [.. Probe("a", "a"), .. Scrape("staging", "xyz", "xyz"), missedOnce]);
+    }
 
     [ToolTheory(Tools.NewestPromtool)]
     [InlineData(null, false)] // A member is down.

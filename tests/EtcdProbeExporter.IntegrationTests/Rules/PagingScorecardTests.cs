@@ -18,7 +18,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 {
-    private const string PreviousRelease = "52f5758d";
+    private const string PreviousRelease = "f9b989fa";
 
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
@@ -42,22 +42,29 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public static TheoryData<string> Outages { get; } =
         [.. ScorecardRow.All.Where(row => row.PagedInEarlierReleases).Select(row => row.Scenario)];
 
+    private static bool IsExhaustive => Environment.GetEnvironmentVariable("RULE_TEST_VARIANTS") == "all";
+
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(SampledScenarios))]
     [Trait("Run", "quick")]
     public async Task Scenario_pages_on_time_or_not_at_all(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var alerts = await ReplayAsync(row, [Deployment.OneExporter]);
 
         using var allFailures = new AssertionScope();
-        var pages = AssertRow(row, Deployment.OneExporter, alerts);
-        var expected = row.Page is null ? "no page" : $"{row.Page.Alert} within {row.Page.DeadlineSeconds}s";
-        ReadPublishedRow(row).Should().StartWith($"| {row.Description} | {expected} | {FormatFirst(pages)} |");
-        if (row.OtherPages is { } others)
+        var firstPages = new List<TimeSpan?>();
+        foreach (var recording in row.LoadWithHistories())
         {
-            pages.Select(page => page.Name).Should().BeEquivalentTo([row.Page!.Alert, .. others], "no other alert may page");
+            var pages = AssertRow(row, Deployment.OneExporter, await ReplayAsync(recording, [Deployment.OneExporter]));
+            firstPages.Add(FindFirstPage(pages));
+            if (row.OtherPages is { } others)
+            {
+                pages.Select(page => page.Name).Should().BeEquivalentTo([row.Page!.Alert, .. others], "no other alert may page");
+            }
         }
+
+        var expected = row.Page is null ? "no page" : $"{row.Page.Alert} within {row.Page.DeadlineSeconds}s";
+        ReadPublishedRow(row).Should().StartWith($"| {row.Description} | {expected} | {FormatSlowest(firstPages)} |");
     }
 
     [ToolTheory(Tools.NewestPromtool)]
@@ -65,21 +72,27 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public async Task Scenario_has_the_same_result_in_other_deployments(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var others = SelectOtherDeployments(row);
-        var alerts = await ReplayAsync(row, [Deployment.OneExporter, Deployment.SlowScrapes, .. others]);
 
         using var allFailures = new AssertionScope();
-        ReadPublishedRow(row).Should().EndWith($"| {FormatFirst(AssertRow(row, Deployment.SlowScrapes, alerts))} |");
-        var baseline = AssertRow(row, Deployment.OneExporter, alerts);
-        foreach (var deployment in others)
+        var firstPages = new List<TimeSpan?>();
+        foreach (var recording in row.LoadWithHistories())
         {
-            var pages = AssertRow(row, deployment, alerts);
-            if (deployment.Delay == TimeSpan.Zero && !row.Exceptions.ContainsKey(deployment))
+            var others = SelectOtherDeployments(row);
+            var alerts = await ReplayAsync(recording, [Deployment.OneExporter, Deployment.SlowScrapes, .. others]);
+            firstPages.Add(FindFirstPage(AssertRow(row, Deployment.SlowScrapes, alerts)));
+            foreach (var deployment in others)
             {
-                baseline.Where(first => !pages.Exists(page => page.Name == first.Name && page.After <= first.After)).Should()
-                    .BeEmpty($"no alert may fire later with {deployment.Name}");
+                var pages = AssertRow(row, deployment, alerts);
+                if (deployment.Delay == TimeSpan.Zero && !row.Exceptions.ContainsKey(deployment))
+                {
+                    alerts[Deployment.OneExporter]
+                        .Where(first => first.Pages && !pages.Exists(page => page.Name == first.Name && page.After <= first.After))
+                        .Should().BeEmpty($"no alert may fire later with {deployment.Name}");
+                }
             }
         }
+
+        ReadPublishedRow(row).Should().EndWith($"| {FormatSlowest(firstPages)} |");
     }
 
     [ToolTheory(Tools.NewestPromtool)]
@@ -104,54 +117,52 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public async Task Minimal_rules_page_for_the_same_outages_at_most_one_scrape_later(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var recording = row.Load();
-        var series = Deployment.OneExporter.SelectSeries(recording).Where(one => one.Target != Deployment.AdditionalExporter);
-
-        var alerts = await RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath]);
-
-        output.WriteLine(string.Join(", ", alerts.OrderBy(alert => alert.After)));
-        var pages = alerts.Where(alert => alert.Pages).ToList();
-        if (row.Page is null)
+        foreach (var recording in row.LoadWithHistories())
         {
-            pages.Should().BeEmpty();
-            return;
-        }
+            var series = Deployment.OneExporter.SelectSeries(recording).Where(one => one.Target != Deployment.AdditionalExporter);
 
-        var deadline = ReadPublishedFirstPage(row) + Recording.ScrapeInterval;
-        pages.Should().Contain(page => page.After <= deadline).And.OnlyContain(page => page.After > TimeSpan.Zero);
-        var namedDeadline = TimeSpan.FromSeconds(row.Page.DeadlineSeconds) + Recording.ScrapeInterval;
-        pages.Should().Contain(page => page.Name == row.MinimalPage && page.After <= namedDeadline);
-        pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
+            var alerts = await RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath], recording.History);
+
+            output.WriteLine(string.Join(", ", alerts.OrderBy(alert => alert.After)));
+            AssertMinimalRow(row, alerts);
+        }
     }
 
     [ReleasedRulesTheory(PreviousRelease)]
     [MemberData(nameof(Scenarios))]
-    public async Task Rules_of_the_previous_release_still_page_for_outages_only(string scenario)
+    public async Task Rules_of_the_previous_release_still_page_for_outages_only_and_never_sooner(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        var recording = row.Load();
         foreach (var (name, content) in ReleasedRules.Read(PreviousRelease))
         {
             await File.WriteAllTextAsync(Path.Combine(_directory.FullName, name), content);
         }
 
-        var alerts = await RecordingReplay.RunAsync(
-            Deployment.OneExporter.SelectSeries(recording), recording.Duration, RecordingReplay.GetFullRules(_directory.FullName));
+        foreach (var recording in IsExhaustive ? row.LoadWithHistories() : [row.Load()])
+        {
+            var series = Deployment.OneExporter.SelectSeries(recording).ToList();
+            var rules = RecordingReplay.GetFullRules(_directory.FullName);
 
-        if (row.Page is null)
-        {
-            alerts.Should().NotContain(alert => alert.Pages);
-        }
-        else
-        {
-            alerts.Should().Contain(alert => alert.Pages && alert.After.TotalSeconds <= row.Page.DeadlineSeconds);
+            var previous = FindFirstPage(await RecordingReplay.RunAsync(series, recording.Duration, rules, recording.History));
+
+            output.WriteLine($"the previous release pages after {FormatSlowest([previous])}");
+            if (row.Page is not null && previous is not null)
+            {
+                var current = await ReplayAsync(recording, [Deployment.OneExporter]);
+                FindFirstPage(current[Deployment.OneExporter]).Should().BeLessThanOrEqualTo(previous.Value);
+            }
+
+            if (recording.History == TimeSpan.Zero && !row.IsWrongInPreviousRules)
+            {
+                (previous?.TotalSeconds <= (row.Page?.DeadlineSeconds ?? int.MaxValue)).Should().Be(row.Page is not null);
+            }
         }
     }
 
     [ToolFact(Tools.NewestPromtool)]
     public async Task Cluster_that_shrinks_to_two_voters_warns()
     {
-        var alerts = await ReplayAsync(ScorecardRow.Get("member-removed"), [Deployment.OneExporter]);
+        var alerts = await ReplayAsync(ScorecardRow.Get("member-removed").Load(), [Deployment.OneExporter]);
 
         alerts[Deployment.OneExporter].Should().Contain(alert => alert.Name == "EtcdFaultToleranceExhausted");
     }
@@ -161,7 +172,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     /// <summary>The rows take turns with the deployments. <c>RULE_TEST_VARIANTS=all</c> selects all, which is too slow for CI.</summary>
     private static IReadOnlyList<Deployment> SelectOtherDeployments(ScorecardRow row)
     {
-        if (Environment.GetEnvironmentVariable("RULE_TEST_VARIANTS") == "all")
+        if (IsExhaustive)
         {
             return Deployment.Others;
         }
@@ -180,14 +191,39 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         return TimeSpan.FromSeconds(int.Parse(cells[2].TrimEnd('s'), CultureInfo.InvariantCulture));
     }
 
-    private static string FormatFirst(List<FiredAlert> pages) =>
-        pages.Count == 0 ? "none" : $"{(int)pages.Min(page => page.After).TotalSeconds}s";
+    private static TimeSpan? FindFirstPage(IEnumerable<FiredAlert> alerts) =>
+        alerts.Where(alert => alert.Pages).Min(page => (TimeSpan?)page.After);
+
+    private static string FormatSlowest(List<TimeSpan?> firstPages) =>
+        firstPages.Max() is { } slowest ? $"{(int)slowest.TotalSeconds}s" : "none";
+
+    private static void AssertMinimalRow(ScorecardRow row, IReadOnlyList<FiredAlert> alerts)
+    {
+        var pages = alerts.Where(alert => alert.Pages).ToList();
+        alerts.Should().NotContain(alert => Regex.IsMatch(alert.Name, row.MustNotFire) && alert.Name == ScorecardRow.StallWarning);
+        if (row.MustWarn == ScorecardRow.StallWarning)
+        {
+            alerts.Should().Contain(alert => alert.Name == row.MustWarn && alert.After <= row.WarningDeadline);
+        }
+
+        if (row.Page is null)
+        {
+            pages.Should().BeEmpty();
+            return;
+        }
+
+        var deadline = ReadPublishedFirstPage(row) + Recording.ScrapeInterval;
+        pages.Should().Contain(page => page.After <= deadline).And.OnlyContain(page => page.After > TimeSpan.Zero);
+        var namedDeadline = TimeSpan.FromSeconds(row.Page.DeadlineSeconds) + Recording.ScrapeInterval;
+        pages.Should().Contain(page => page.Name == row.MinimalPage && page.After <= namedDeadline);
+        pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
+    }
 
     /// <summary>Replays the deployments concurrently, because the tests of one class would otherwise use a single CPU.</summary>
     private async Task<IReadOnlyDictionary<Deployment, IReadOnlyList<FiredAlert>>> ReplayAsync(
-        ScorecardRow row, IReadOnlyList<Deployment> deployments)
+        Recording recording, IReadOnlyList<Deployment> deployments)
     {
-        var (recording, rules) = (row.Load(), new Dictionary<Deployment, string[]>());
+        var rules = new Dictionary<Deployment, string[]>();
         var replays = new ConcurrentDictionary<Deployment, IReadOnlyList<FiredAlert>>();
         foreach (var deployment in deployments)
         {
@@ -195,7 +231,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         }
 
         await Parallel.ForEachAsync(deployments, async (deployment, _) => replays[deployment] =
-            await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment]));
+            await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment], recording.History));
         return replays;
     }
 
@@ -211,7 +247,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         alerts.Where(alert => alert.Team == Deployment.OtherTeam).Should().BeEmpty(because);
         if (row.WarningExceptions.GetValueOrDefault(deployment, row.MustWarn) is { } warning)
         {
-            alerts.Select(alert => alert.Name).Should().Contain(warning, because);
+            alerts.Should().Contain(alert => alert.Name == warning && alert.After - deployment.Delay <= row.WarningDeadline, because);
         }
 
         if (row.Exceptions.GetValueOrDefault(deployment, row.Page) is not { } required)

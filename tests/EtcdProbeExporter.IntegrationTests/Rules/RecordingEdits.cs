@@ -12,26 +12,27 @@ internal static class RecordingEdits
     private static readonly int FaultScrape = (int)(Recording.FaultAt / Recording.ScrapeInterval);
 
     /// <summary>Keeps every fourth scrape, and spreads the targets over the minute.</summary>
-    public static IEnumerable<RecordedSeries> ScrapeOnceAMinute(this IEnumerable<RecordedSeries> recorded) => recorded
+    public static IEnumerable<RecordedSeries> ScrapeOnceAMinute(Recording recorded) => recorded.Series
         .GroupBy(series => (series.Target, series.Offset))
         .SelectMany((target, position) => target.Select(
             series => series.WithValues((value, i) => i % 4 != position % 4 ? NoSample : value == NoSample ? Stale : value)));
 
     /// <summary>Federation passes no staleness markers, and Prometheus writes none for a series that ends while it restarts.</summary>
-    public static IEnumerable<RecordedSeries> WithoutStalenessMarkers(this IEnumerable<RecordedSeries> recorded) =>
-        recorded.Select(series => series.WithValues((value, _) => value == Stale ? NoSample : value));
+    public static IEnumerable<RecordedSeries> WithoutStalenessMarkers(Recording recorded) =>
+        recorded.Series.Select(series => series.WithValues((value, _) => value == Stale ? NoSample : value));
 
     /// <summary>Gives each exporter a new address a minute before the fault, and another one 30s into it.</summary>
-    public static IEnumerable<RecordedSeries> WithNewAddresses(this IEnumerable<RecordedSeries> recorded)
+    public static IEnumerable<RecordedSeries> WithNewAddresses(Recording recorded)
     {
-        int[] starts = [0, FaultScrape - 4, FaultScrape + 2, int.MaxValue];
-        return recorded.SelectMany(series => series.IsMember ? [series] : Enumerable.Range(0, starts.Length - 1)
+        var faultScrape = FaultScrape + (int)(recorded.History / Recording.ScrapeInterval);
+        int[] starts = [0, faultScrape - 4, faultScrape + 2, int.MaxValue];
+        return recorded.Series.SelectMany(series => series.IsMember ? [series] : Enumerable.Range(0, starts.Length - 1)
             .Select(pod => series.PrefixInstance($"pod{pod}-").Between(starts[pod], starts[pod + 1])));
     }
 
     /// <summary>Scrapes all members at one address, so that only a label that the rules do not know tells them apart.</summary>
-    public static IEnumerable<RecordedSeries> WithSharedMemberInstance(this IEnumerable<RecordedSeries> recorded) =>
-        recorded.Select(series => !series.IsMember ? series : series with
+    public static IEnumerable<RecordedSeries> WithSharedMemberInstance(Recording recorded) =>
+        recorded.Series.Select(series => !series.IsMember ? series : series with
         {
             Name = Regex.Replace(
                 series.Name,
@@ -40,8 +41,8 @@ internal static class RecordingEdits
         });
 
     /// <summary>Drops the other series of each histogram, as the keep-list of OpenShift's minimal collection profile does.</summary>
-    public static IEnumerable<RecordedSeries> WithBucketsOnly(this IEnumerable<RecordedSeries> recorded) =>
-        recorded.Where(series => !Regex.IsMatch(series.Metric, "_(count|sum)$"));
+    public static IEnumerable<RecordedSeries> WithBucketsOnly(Recording recorded) =>
+        recorded.Series.Where(series => !Regex.IsMatch(series.Metric, "_(count|sum)$"));
 
     public static IEnumerable<RecordedSeries> WithTeam(this IEnumerable<RecordedSeries> recorded, string team) =>
         recorded.Select(series => series.Replace("{job=", $"{{team=\"{team}\",job="));

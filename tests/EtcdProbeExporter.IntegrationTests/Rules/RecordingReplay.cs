@@ -25,8 +25,9 @@ internal static partial class RecordingReplay
         Directory.GetFiles(directory, "*.rules.yml").Order(StringComparer.Ordinal);
 
     /// <summary>Returns each alert that fired. Alerts that differ only in their endpoint or member count as one.</summary>
+    /// <param name="history">See <see cref="Recording.History"/>. The rules are evaluated in that time, but no alert is reported.</param>
     public static async Task<IReadOnlyList<FiredAlert>> RunAsync(
-        IEnumerable<RecordedSeries> series, TimeSpan duration, IEnumerable<string> ruleFiles)
+        IEnumerable<RecordedSeries> series, TimeSpan duration, IEnumerable<string> ruleFiles, TimeSpan history = default)
     {
         var directory = Directory.CreateTempSubdirectory("recording-replay-");
         try
@@ -34,13 +35,13 @@ internal static partial class RecordingReplay
             var file = Path.Combine(directory.FullName, "replay.test.yml");
             var control = Path.Combine(directory.FullName, "control.yml");
             await File.WriteAllTextAsync(control, ControlRules);
-            await File.WriteAllTextAsync(file, FormatTest(series, duration, [.. ruleFiles, control]));
+            await File.WriteAllTextAsync(file, FormatTest(series, history, duration, [.. ruleFiles, control]));
 
             // promtool prints alerts only if they are unexpected. The test expects none.
             await using var promtool = RunningProcess.Start("env", ["GOGC=400", Promtool.Newest, "test", "rules", file]);
             await promtool.WaitForExitAsync(TimeSpan.FromMinutes(30));
             var output = promtool.Output + promtool.Errors;
-            var alerts = ParseAlerts(output);
+            var alerts = ParseAlerts(output, faultAt: history + Recording.FaultAt);
             if (Regex.Match(output, "(?m)^ *rule: .*") is { Success: true } error)
             {
                 throw new InvalidOperationException($"a rule failed: {error}");
@@ -59,29 +60,32 @@ internal static partial class RecordingReplay
         }
     }
 
-    private static List<FiredAlert> ParseAlerts(string output) =>
+    private static List<FiredAlert> ParseAlerts(string output, TimeSpan faultAt) =>
     [
         .. from evaluation in EvaluationRegex().Matches(output)
            from alert in AlertRegex().Matches(evaluation.Groups["alerts"].Value)
            let labels = ParseLabels(alert.Groups["labels"].Value)
-           let step = ParseLabels(alert.Groups["annotations"].Value)["description"].Split(" Do now: ")[^1]
-           group (After: ParseTime(evaluation) - Recording.FaultAt, Step: step)
+           let description = ParseLabels(alert.Groups["annotations"].Value)["description"]
+           group (After: ParseTime(evaluation) - faultAt, Description: description)
                by (Name: labels["alertname"], Pages: labels["severity"] == "critical", Team: labels.GetValueOrDefault("team")) into firing
            select new FiredAlert(firing.Key.Name, firing.Key.Pages, firing.Min(seen => seen.After))
            {
                Team = firing.Key.Team,
-               Steps = [.. firing.OrderBy(seen => seen.After).Select(seen => seen.Step).Distinct()],
+               Descriptions = [.. firing.OrderBy(seen => seen.After).Select(seen => seen.Description).Distinct()],
            },
     ];
 
     private static Dictionary<string, string> ParseLabels(string text) =>
         LabelRegex().Matches(text).ToDictionary(label => label.Groups["name"].Value, label => label.Groups["value"].Value);
 
-    private static TimeSpan ParseTime(Match evaluation) => TimeSpan.FromSeconds(
-        (60 * int.Parse("0" + evaluation.Groups["minutes"], CultureInfo.InvariantCulture))
-            + int.Parse("0" + evaluation.Groups["seconds"], CultureInfo.InvariantCulture));
+    private static TimeSpan ParseTime(Match evaluation)
+    {
+        return new TimeSpan(Parse("hours"), Parse("minutes"), Parse("seconds"));
 
-    private static string FormatTest(IEnumerable<RecordedSeries> series, TimeSpan duration, List<string> ruleFiles)
+        int Parse(string unit) => int.Parse("0" + evaluation.Groups[unit], CultureInfo.InvariantCulture);
+    }
+
+    private static string FormatTest(IEnumerable<RecordedSeries> series, TimeSpan history, TimeSpan duration, List<string> ruleFiles)
     {
         var rules = string.Concat(ruleFiles.Select(File.ReadAllText));
         var words = Regex.Matches(rules, @"\w+").Select(word => word.Value).ToHashSet();
@@ -94,6 +98,7 @@ internal static partial class RecordingReplay
 
         var checks =
             from step in Enumerable.Range(0, (int)(duration / Recording.ScrapeInterval) + 1)
+            where step * Recording.ScrapeInterval >= history
             from alert in FindValues(rules, "alert")
             select $"      - {{ eval_time: {(int)(step * Recording.ScrapeInterval).TotalSeconds}s, alertname: {alert} }}\n";
         return $$"""
@@ -114,7 +119,8 @@ internal static partial class RecordingReplay
 
     private static string FormatGap(TimeSpan length) => string.Concat(Enumerable.Repeat("_ ", (int)(length / Recording.OffsetStep)));
 
-    [GeneratedRegex(@"alertname: \w+, time: (?:(?<minutes>\d+)m)?(?:(?<seconds>\d+)s)?, \n(?<alerts>(?:(?! *alertname: ).*\n?)+)")]
+    [GeneratedRegex(
+        @"alertname: \w+, time: (?:(?<hours>\d+)h)?(?:(?<minutes>\d+)m)?(?:(?<seconds>\d+)s)?, \n(?<alerts>(?:(?! *alertname: ).*\n?)+)")]
     private static partial Regex EvaluationRegex();
 
     [GeneratedRegex(@"Labels:(?<labels>.*)\n *Annotations:(?<annotations>.*)")]
@@ -129,8 +135,10 @@ internal sealed record FiredAlert(string Name, bool Pages, TimeSpan After)
 {
     public string? Team { get; init; }
 
-    /// <summary>Each step that the alert gave, in the order in which they first appeared.</summary>
-    public IReadOnlyList<string> Steps { get; init; } = [];
+    /// <summary>Each description that the alert had, in the order in which they first appeared.</summary>
+    public IReadOnlyList<string> Descriptions { get; init; } = [];
+
+    public IReadOnlyList<string> Steps => [.. Descriptions.Select(description => description.Split(" Do now: ")[^1]).Distinct()];
 
     public override string ToString() => $"{Name} {(Pages ? "paged" : "warned")} after {After.TotalSeconds}s {Team}".TrimEnd();
 }

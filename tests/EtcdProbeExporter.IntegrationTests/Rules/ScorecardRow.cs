@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness.Alerting;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
@@ -6,6 +7,8 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// <param name="Page">The page that must fire, or null if none may.</param>
 internal sealed record ScorecardRow(string Scenario, string Description, RequiredPage? Page = null)
 {
+    public const string StallWarning = "EtcdWalFsyncStalled";
+
     private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
     private const string AnyAlert = ".";
     private const string DisruptsMember = @"(^|\. )(Stop|Restart|Replace) member";
@@ -37,6 +40,22 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("stall-every-minute", "fdatasync takes 600 ms on one follower for 10s each minute", SlowDisk)
         {
             OtherPages = ["EtcdBackendCommitSlow"],
+            Exceptions = { [Deployment.WithoutMemberMetrics] = null },
+        },
+
+        new(
+            "shared-disk-keeps-stalling",
+            "A disk that all members share stalls for 2s to 3s about every 20s",
+            SlowDisk with { DeadlineSeconds = 195, MustSay = "disk" })
+        {
+            MustNotFire = StallWarning,
+        },
+        new("shared-disk-slow", "fdatasync takes 700 ms on a disk that all members share", SlowDisk),
+        new(
+            "shared-disk-stalls-three-times",
+            "A disk that all members share stalls for 15s three times, four minutes apart",
+            new(StallWarning, 525, "disk", ChangesMember))
+        {
             Exceptions = { [Deployment.WithoutMemberMetrics] = null },
         },
 
@@ -107,6 +126,22 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("calm", "No fault"),
         new("disk-hiccup", "fdatasync takes 600 ms on one follower for 10s, once"),
         new("short-disk-hang", "A follower's disk hangs for 19s, once") { MustNotFire = "EtcdProbeExporterIsolated" },
+        new("shared-disk-stalls-once", "A disk that all members share stalls for 15s, once")
+        {
+            MustWarn = StallWarning,
+            WarningDeadline = TimeSpan.FromSeconds(45),
+            WarningExceptions = { [Deployment.WithoutMemberMetrics] = null },
+        },
+        new("single-member-disk-stalls-once", "A single member's disk stalls for 12s, once")
+        {
+            MustWarn = StallWarning,
+            WarningDeadline = TimeSpan.FromSeconds(45),
+            WarningExceptions = { [Deployment.WithoutMemberMetrics] = null },
+        },
+        new("hiccup-and-transfer", "All disks stall for 3s once, and the leadership is transferred") { MustNotFire = AnyAlert },
+        new("cloud-volumes", "One fsync on each cloud volume takes 1s to 2s, every one to four minutes") { MustNotFire = AnyAlert },
+        new("nightly-backup", "A backup to the leader's disk prolongs fsyncs to up to 600 ms for 40s") { MustNotFire = AnyAlert },
+        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots") { MustNotFire = StallWarning },
         new("commits-below-threshold", "Every backend commit takes 140 ms"),
         new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },
@@ -127,10 +162,10 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("new-cluster-id", "A single member returns empty, with a new cluster ID") { MustNotFire = AnyAlert },
         new("restore-with-revision-bump", "Three members are restored with a revision bump") { MustNotFire = AnyAlert },
         new("one-member-frozen", "A follower is frozen"),
-        new("defragmentation", "A defragmentation blocks a follower for 30s"),
+        new("defragmentation", "A defragmentation blocks a follower for 30s") { MustNotFire = StallWarning },
         new("rolling-defragmentation", "Defragmentations block each member for 60s, 38s apart, the leader last")
         {
-            MustNotFire = "EtcdEndpointDown",
+            MustNotFire = $"EtcdEndpointDown|{StallWarning}",
         },
         new("exporter-restart", "An exporter is down for 20s") { MustNotFire = "EtcdProbeStale" },
         new("additional-exporter-dies", "An additional exporter dies")
@@ -157,6 +192,9 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>The name of the recording from which the scenario is derived.</summary>
     public string Recording { get; init; } = Scenario;
 
+    /// <summary>Whether the scenario is about a disk. Such a row must also hold after a <see cref="BusyHistory"/>.</summary>
+    public bool IsAboutDisk => Regex.IsMatch(Description, "disk|fsync|fdatasync|backend");
+
     /// <summary>Turns a series of the recording into those of the scenario.</summary>
     public Func<RecordedSeries, IEnumerable<RecordedSeries>> Edit { get; init; } = series => [series];
 
@@ -169,7 +207,12 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>Whether the scenario also pages with an older exporter.</summary>
     public bool PagedInEarlierReleases { get; init; } = Page is not null;
 
+    /// <summary>Whether the rules of the previous release page late or not at all, or send a false page.</summary>
+    public bool IsWrongInPreviousRules { get; init; }
+
     public string? MustWarn { get; init; }
+
+    public TimeSpan WarningDeadline { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>The alert that must warn instead of <see cref="MustWarn"/> in a deployment.</summary>
     public Dictionary<Deployment, string?> WarningExceptions { get; } = [];
@@ -183,6 +226,9 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     public static ScorecardRow Get(string scenario) => All.Single(row => row.Scenario == scenario);
 
     public Recording Load() => new([.. Harness.Alerting.Recording.Load(Recording).Series.SelectMany(Edit)]);
+
+    /// <summary>Returns the recording with each history after which the row must hold.</summary>
+    public IReadOnlyList<Recording> LoadWithHistories() => IsAboutDisk ? [Load(), BusyHistory.Add(Load())] : [Load()];
 }
 
 /// <param name="Alert">The critical alert that must fire by the deadline.</param>

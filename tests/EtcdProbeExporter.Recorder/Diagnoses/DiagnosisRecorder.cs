@@ -4,7 +4,10 @@ namespace EtcdProbeExporter.Recorder.Diagnoses;
 internal static class DiagnosisRecorder
 {
     public static IReadOnlyList<DiagnosisScenario> Scenarios { get; } =
-        [.. RoutineScenarios.All, .. FaultScenarios.All, .. ModerateScenarios.All, .. IntermittentScenarios.All, .. CatalogScenarios.All];
+    [
+        .. RoutineScenarios.All, .. FaultScenarios.All, .. ModerateScenarios.All, .. IntermittentScenarios.All, .. StallScenarios.All,
+        .. CatalogScenarios.All,
+    ];
 
     /// <summary>Returns whether all scenarios were recorded.</summary>
     public static async Task<bool> RecordAsync(IEnumerable<DiagnosisScenario> scenarios)

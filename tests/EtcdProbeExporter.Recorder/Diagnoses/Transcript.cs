@@ -12,12 +12,13 @@ internal sealed partial class Transcript
     private readonly StringBuilder _text = new();
     private string _previous = "";
 
-    /// <summary>Returns the transcript of a replay. Its times are seconds since the onset.</summary>
+    /// <summary>Returns the transcript of a replay, and the report at its end. Its times are seconds since the onset.</summary>
     public static string Replay(InputRecording recording, TimeSpan? scrapeInterval = null)
     {
         var (transcript, onset) = (new Transcript(), recording.Marks[InputRecording.Onset]);
         var marks = new Queue<KeyValuePair<string, Common.Instant>>(recording.Marks.OrderBy(mark => mark.Value));
-        foreach (var report in InputReplay.Run(recording, scrapeInterval))
+        var reports = InputReplay.Run(recording, scrapeInterval);
+        foreach (var report in reports)
         {
             while (marks.TryPeek(out var mark) && mark.Value <= report.State.Probes.TakenAt)
             {
@@ -27,7 +28,8 @@ internal sealed partial class Transcript
             transcript.AddStatus(report.State.Probes.TakenAt - onset, new StatusDocument([report], _ => null).ToString());
         }
 
-        return transcript.ToString();
+        var last = reports[^1];
+        return $"{transcript}\n{IncidentReportFormatter.FormatText(last.Incidents, last.State.TakenAt, exporter: null, width: 140)}";
     }
 
     /// <param name="json">A response of <c>/api/v1/status</c>.</param>

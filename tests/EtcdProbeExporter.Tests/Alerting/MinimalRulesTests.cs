@@ -25,7 +25,10 @@ public sealed class MinimalRulesTests
     public void Rules_need_no_recorded_series_no_joins_for_labels_and_no_queries_in_annotations() => Minimal.Should().AllSatisfy(rule =>
     {
         rule.Alert.Should().NotBeEmpty("a recording rule has no alert name");
-        rule.Expression.Should().NotMatchRegex(":[a-z]").And.NotContainAny("group_left", "group_right", "label_replace", "label_join");
+        rule.Expression.Should().NotMatchRegex(":[a-z]").And.NotContainAny("group_left", "group_right", "label_join");
+
+        // etcd and the exporter have different names for the label with the member ID.
+        Regex.Count(rule.Expression, "label_replace").Should().Be(Regex.Count(rule.Expression, "\"server_id\""));
         rule.Annotations.Values.Should().NotContainMatch("*query*");
     });
 

@@ -219,7 +219,8 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
 {{- else if eq $kind "bucket_bound" }}
   {{- $items := splitList "," $argument }}
   {{- $bound := last $items }}
-  {{- range rest $items | reverse }}{{ if ge (float64 .) (get $numbers (first $items) | float64) }}{{ $bound = . }}{{ end }}{{ end }}
+  {{- $threshold := mulf (get $numbers (first $items)) (index $items 1) }}
+  {{- range slice $items 2 | reverse }}{{ if ge (float64 .) $threshold }}{{ $bound = . }}{{ end }}{{ end }}
   {{- $bound }}
 {{- else if eq $kind "labels" }}
   {{- replace "cluster_labels" (nospace $texts.cluster_labels) $argument | splitList "," | uniq | join ", " }}

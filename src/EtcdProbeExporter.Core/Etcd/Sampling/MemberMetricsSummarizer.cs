@@ -24,6 +24,7 @@ internal static class MemberMetricsSummarizer
             ResponseTime = samples.TakeLast(3).Min(sample => sample.ResponseTime),
             LatestResponseTime = last.ResponseTime,
             NetworkDelay = handshakes[handshakes.Count / 2].AtLeast(last.HandshakeTime),
+            TotalWalFsync = last.WalFsync,
             Keys = last.Keys,
             CompactRevision = last.CompactRevision,
             SnapshotReceivers =

@@ -26,6 +26,9 @@ internal sealed record MemberMetricsSummary
     /// <summary>The WAL fsyncs that completed in the window. An fsync that is still running appears in no metric.</summary>
     public LatencyHistogram? WalFsync { get; init; }
 
+    /// <summary>The WAL fsyncs since the process started.</summary>
+    public LatencyHistogram? TotalWalFsync { get; init; }
+
     public LatencyHistogram? BackendCommit { get; init; }
 
     /// <summary>The part of <see cref="WalFsync"/> from the last few seconds in which any fsync completed.</summary>

@@ -34,25 +34,23 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Reduce the load on member {member}. If it is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Then find the process or the limit that slows the disk of node {node}."
-      ## The range is a literal [1m30s], because it must not grow with scrape_interval. That range may hold only one stall, so its quantile is higher.
-      # Pages if the p99 of a member's WAL fsyncs over 5m is above the threshold, and the disk is still slow. A single hiccup stays in a 5m range
-      # for 5m, so one of these must hold too:
-      #   1. The slowest fsyncs of the last 90s reach the next bucket bound. The 90s are shorter than the "for" duration, and longer than a minute,
-      #      so a disk that stalls every minute pages. If they hold only one scrape, irate() uses the last two.
-      #   2. The mean of those 90s exceeds the threshold.
-      #   3. Several fsyncs were slow, and now none completes.
+      ## The range is a literal [1m30s], because it must not grow with scrape_interval.
+      # Pages if a member's disk is slow, and is still so after the "for" duration.
+      # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
+      # exceeds the next bucket bound. A stalled disk completes few fsyncs, so the p99 of a busy member misses them.
+      # The first half keeps one hiccup from paging: the last 90s had a long fsync, or the latest mean is above the threshold. The 90s are shorter
+      # than the "for" duration, and longer than a minute, so a disk that is slow every minute pages. irate() applies if they hold only one scrape.
       - alert: EtcdWalFsyncSlow
         role: page
         expr: |-
           ${with_node}
-            histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
-              and (
-                histogram_quantile(0.995, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdWalFsyncSlow.page in disk_bounds}
-                  or (rate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[1m30s])
-                    or irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
-                  or increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.page in disk_bounds}"}[${range_5m}]) >= 2
-                    and ignoring (le) irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) == 0
-              ),
+            (
+              histogram_quantile(1, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page in disk_bounds}
+                or irate(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_wal_fsync_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdWalFsyncSlow.page}
+            ) and (
+              histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdWalFsyncSlow.page}
+                or rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}]) - ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${EtcdWalFsyncSlow.page in disk_bounds}"}[${range_2m}]) > 0.02
+            ),
           ${end_with_node}
         for: 2m
         labels:
@@ -60,8 +58,46 @@ groups:
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
-            ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
+            ${member}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
             Do now: ${member_step_or}${slow_disk_step}{{ end }}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+      ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
+      # Warns at once after an fsync above 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
+      # The first operand only provides the length: the time that the member spent in fsyncs between two scrapes.
+      - alert: EtcdWalFsyncStalled
+        role: ticket
+        expr: |-
+          ${with_node}
+            (
+              max_over_time(idelta(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}])[${range_5m}:1s]) > 8.192
+                or 0 * sum without (le) (etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"})
+            ) and increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[${range_5m}]) >= 1,
+          ${end_with_node}
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
+          description: >-
+            ${member}: a WAL fsync stalled for {{ if gt $value 0.0 }}up to {{ $value | printf "%.0f" }}s{{ else }}over 8s{{ end }}.
+            Clients may have lost their leases.
+            Do now: ${do_now}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        first_steps:
+          otherwise: "Check the kernel log of node {node}, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+      # Pages for the third such fsync in 15m.
+      - alert: EtcdWalFsyncStalled
+        role: page
+        expr: |-
+          ${with_node}
+            increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[15m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[15m]) >= 3,
+          ${end_with_node}
+        labels:
+          severity: critical
+        annotations:
+          summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
+          description: >-
+            ${member}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s in the last 15 minutes. Clients may have lost their leases.
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
       - alert: EtcdBackendCommitSlow
@@ -85,18 +121,19 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:
           otherwise: "Reduce the load on member {member}. If it is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Then find the process or the limit that slows the disk of node {node}."
-      # Pages if the p99 of a member's backend commits over 5m is above the threshold, and the disk is still slow, as for fsyncs. The third case
-      # does not apply, because a quiet member may have nothing to commit.
+      # The same page for backend commits, with two differences. A commit counts as long only from four times the threshold, because it makes two
+      # fdatasync calls, and compactions prolong single commits. The range is 75s, so that one minute of other I/O on the node does not page.
       - alert: EtcdBackendCommitSlow
         role: page
         expr: |-
           ${with_node}
-            histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
-              and (
-                histogram_quantile(0.995, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[1m30s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdBackendCommitSlow.page in disk_bounds}
-                  or (rate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[1m30s]) / rate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[1m30s])
-                    or irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
-              ),
+            (
+              histogram_quantile(1, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[1m15s]) or irate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page in disk_bounds}
+                or irate(etcd_disk_backend_commit_duration_seconds_sum{${etcd_selector}}[${range_5m}]) / irate(etcd_disk_backend_commit_duration_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdBackendCommitSlow.page}
+            ) and (
+              histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdBackendCommitSlow.page}
+                or rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_2m}]) - ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="${4 * EtcdBackendCommitSlow.page in disk_bounds}"}[${range_2m}]) > 0.02
+            ),
           ${end_with_node}
         for: 2m
         labels:
@@ -104,7 +141,7 @@ groups:
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
-            ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
+            ${member}: the slowest backend commits take about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
             Do now: ${member_step_or}${slow_disk_step}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
@@ -132,17 +169,24 @@ groups:
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Warns if fewer members have the histograms for the alerts above than respond to an exporter's reads. Proxies and kine have no member_info.
-      # The last operand finds a site's own etcd job, whose labels match no cluster. Its members could belong to any of them.
+      # The targets of a site's own etcd job match no cluster, so etcd_server_id tells which members they are. If the job drops that series, its
+      # targets could be any cluster's, and the last operand applies.
       - alert: EtcdDiskMetricsMissing
         expr: |-
           max by (${cluster_labels}) (count by (${exporter_labels}) (group by (${exporter_labels, member_id}) (
             etcd_probe_member_info{${probe_selector}} and on (${series_labels}) etcd_probe_success{${probe_selector},operation="get"} == 1
+              unless on (member_id) label_replace(
+                etcd_server_id{${etcd_selector}} and ignoring (le, server_id) (${disk_histograms})
+                  ${outside_probed_clusters},
+                "member_id", "$1", "server_id", "(.+)"
+              )
           ))) > (
             count by (${cluster_labels}) (${disk_histograms})
               or 0 * group by (${cluster_labels}) (etcd_probe_member_info{${probe_selector}})
           ) unless on () (
             ${disk_histograms}
-              unless on (${cluster_labels}) etcd_probe_endpoint_configured{${probe_selector}}
+              unless ignoring (le, server_id) etcd_server_id{${etcd_selector}}
+              ${outside_probed_clusters}
           )
         for: 10m
         labels:

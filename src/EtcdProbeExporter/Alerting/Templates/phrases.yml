@@ -1,7 +1,7 @@
 # Shared snippets for the ${...} placeholders in the rule templates. A YAML list defines a label set or bounds. The generator also provides these
 # placeholders, and rejects any other:
 #   ${KEY}                        a value from settings.yml, as a number in expressions and with its unit in descriptions
-#   ${KEY in disk_bounds}         the first number in a list that is not below the setting, or else the last
+#   ${KEY in disk_bounds}         the first number in a list that is not below the setting, or else the last. ${4 * KEY in ...} multiplies it first.
 #   METRIC{${probe_selector}}     the user's matchers for a metric of the exporter. Further matchers follow a comma: {${probe_selector},a="b"}
 #   METRIC{${etcd_selector}}      the same for a metric of etcd. Most recorded series lack the labels for a selector.
 #   by (${cluster_labels, kind})  a list of labels and label sets, without duplicates. Use cluster_labels instead of etcd_cluster.
@@ -57,6 +57,9 @@ disk_probe_bounds: [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]
 disk_histograms: >-
   etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"} and
   etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}
+
+# Keeps the series whose labels match no probed cluster. The range bridges an exporter's failed scrapes.
+outside_probed_clusters: 'unless on (${cluster_labels}) last_over_time(etcd_probe_endpoint_configured{${probe_selector}}[10m])'
 
 # The step for a slow disk without a diagnosis, in the order of the runbook EtcdWalFsyncSlow.
 slow_disk_step: >-

@@ -218,7 +218,7 @@ EtcdWalFsyncSlow.page:
   duration: 500ms
   limits: 1ms to 8s
   grows_with: election_timeout
-  help: p99 WAL fsync latency that triggers the critical alert. The default is half the election timeout, which is slow enough to cause elections.
+  help: WAL fsync latency that triggers the critical alert, as the p99 or in stalls that keep returning. The default is half the election timeout, which is slow enough to cause elections.
 
 EtcdBackendCommitSlow.ticket:
   duration: 25ms
@@ -230,7 +230,7 @@ EtcdBackendCommitSlow.page:
   duration: 250ms
   limits: 1ms to 8s
   grows_with: election_timeout
-  help: p99 backend commit latency that triggers the critical alert. The default is a quarter of the election timeout.
+  help: p99 backend commit latency that triggers the critical alert. So do stalls of four times that length that keep returning. The default is a quarter of the election timeout.
 
 EtcdHeartbeatsLate.more_than:
   number: 3

@@ -40,9 +40,10 @@ internal static partial class DegradationCauses
     /// </summary>
     private static IEnumerable<DegradationEvidence> FindRareLongFsyncs(ClusterWindow window)
     {
-        var stalling = window.Members.Where(member => member.Metrics.HasRecurringLongFsyncs
+        var fsync = window.Thresholds.WalFsync;
+        var stalling = window.Members.Where(member => (member.Metrics.HasRecurringLongFsyncs || fsync.HasStalledAgain(member.Metrics))
             && GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead
-            && GetLongest(member) >= window.Thresholds.WalFsync.Threshold.Critical
+            && GetLongest(member) >= fsync.Threshold.Critical
             && !MayBeCpuDelay(GetLongest(member), member, window)).ToList();
         return
             from suspect in window.SelectSuspects(stalling, member => GetLongest(member).TotalSeconds)
@@ -57,7 +58,8 @@ internal static partial class DegradationCauses
             let described = finding with
             {
                 // This is a metric label, and the search for slow fsyncs takes over whenever several stall in a row.
-                Headline = DescribeSlowDisks(window.Thresholds.WalFsync, stalling, IsEverywhere(stalling, window)),
+                Headline = DescribeSlowDisks(fsync, stalling, IsEverywhere(stalling, window)),
+                Level = stalling.Exists(member => fsync.HasFrequentStalls(member.Metrics)) ? Severity.Critical : finding.Level,
             }
             select new DegradationEvidence(described, 2 * GetLongest(suspect))
             {

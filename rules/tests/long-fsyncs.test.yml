@@ -1,0 +1,57 @@
+# DiskStallRuleTests has the further cases, for both rule sets.
+rule_files: [../etcd-server.rules.yml]
+evaluation_interval: 1m
+tests:
+  - name: 'EtcdWalFsyncStalled warns after one stall with its length, and resolves'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{etcd_cluster="prod",etcd_member="m0",instance="a:2379",job="etcd",le="8.192"}', values: '100+100x12' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{etcd_cluster="prod",etcd_member="m0",instance="a:2379",job="etcd",le="+Inf"}', values: '100 200 301+100x10' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_sum{etcd_cluster="prod",etcd_member="m0",instance="a:2379",job="etcd"}', values: '0.1 0.2 15.3+0.1x10' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: EtcdWalFsyncStalled }
+      - eval_time: 2m
+        alertname: EtcdWalFsyncStalled
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
+            exp_annotations:
+              summary: "etcd member WAL fsync stalled for long enough that clients can lose their leases."
+              description: "Member m0 (prod): a WAL fsync stalled for up to 15s. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              diagnosis: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
+              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+      - { eval_time: 10m, alertname: EtcdWalFsyncStalled }
+  - name: 'EtcdWalFsyncStalled needs only the buckets, and pages for the third stall'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{etcd_cluster="prod",etcd_member="m0",instance="a:2379",job="etcd",le="8.192"}', values: '1000+100x15' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{etcd_cluster="prod",etcd_member="m0",instance="a:2379",job="etcd",le="+Inf"}', values: '1000 1100 1201+100x5 1802+100x5 2403 2503' }
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: EtcdWalFsyncStalled
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
+            exp_annotations:
+              summary: "etcd member WAL fsync stalled for long enough that clients can lose their leases."
+              description: "Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              diagnosis: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
+              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+      - eval_time: 14m
+        alertname: EtcdWalFsyncStalled
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
+            exp_annotations:
+              summary: "etcd member WAL fsync stalled for long enough that clients can lose their leases."
+              description: "Member m0 (prod): a WAL fsync stalled for over 8s. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              diagnosis: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
+              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'a:2379', node: a }
+            exp_annotations:
+              summary: "etcd member WAL fsync keeps stalling for long enough that clients can lose their leases."
+              description: "Member m0 (prod): 3 WAL fsyncs stalled for over 8s in the last 15 minutes. Clients may have lost their leases. Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
+              diagnosis: ""
+              first_step: ""
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
+              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"

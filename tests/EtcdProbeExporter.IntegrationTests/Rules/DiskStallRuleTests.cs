@@ -1,0 +1,118 @@
+using System.Globalization;
+using EtcdProbeExporter.Harness.Alerting;
+using EtcdProbeExporter.Harness.Exporter;
+using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Support;
+
+namespace EtcdProbeExporter.IntegrationTests.Rules;
+
+/// <summary>
+/// Tests the disk pages of both rule sets on a modeled member, for the loads and latencies that no recording has. The fault begins after
+/// six calm minutes.
+/// </summary>
+[Trait("Bound", "cpu")]
+public sealed class DiskStallRuleTests
+{
+    private const string Fsyncs = "etcd_disk_wal_fsync_duration_seconds";
+    private const string Commits = "etcd_disk_backend_commit_duration_seconds";
+    private const string ServerRules = "etcd-server.rules.yml";
+    private const double FastSeconds = 0.003;
+
+    private static readonly TimeSpan History = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan FaultLength = TimeSpan.FromMinutes(8);
+    private static readonly string[] BothSets = [RuleFiles.MinimalRulesPath, Path.Combine(RuleFiles.RulesDirectory, ServerRules)];
+
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData(Fsyncs, 100, 0.6, 0, 135)]
+    [InlineData(Fsyncs, 100, 1.2, 0, 135)]
+    [InlineData(Fsyncs, 1, 1.2, 0, 135)]
+    [InlineData(Fsyncs, 100, 6.6, 0, 150)]
+    [InlineData(Fsyncs, 1, 6.6, 0, 150)]
+    [InlineData(Fsyncs, 100, 2.5, 20, 180)]
+    [InlineData(Commits, 10, 1.2, 0, 135)]
+    [InlineData(Commits, 10, 2.5, 20, 180)]
+    public async Task Slow_operations_page_on_time_however_busy_the_member_is(
+        string metric, int perSecond, double seconds, int period, int deadline)
+    {
+        foreach (var rules in BothSets)
+        {
+            var pages = await FindPagesAsync(CreateHistogram(metric, perSecond, seconds, period), rules);
+
+            pages.Should().ContainSingle(rules).Which.After.TotalSeconds.Should().BeInRange(120, deadline, rules);
+        }
+    }
+
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData(Fsyncs, 100, 2, 120)]
+    [InlineData(Fsyncs, 100, 0.4, 10)]
+    [InlineData(Commits, 10, 0.8, 20)]
+    public async Task Rare_or_short_stalls_of_a_busy_member_do_not_page(string metric, int perSecond, double seconds, int period)
+    {
+        foreach (var rules in BothSets)
+        {
+            (await FindPagesAsync(CreateHistogram(metric, perSecond, seconds, period), rules)).Should().BeEmpty(rules);
+        }
+    }
+
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData(Fsyncs, 2.5, 20, false)]
+    [InlineData(Fsyncs, 5, 20, true)]
+    [InlineData(Fsyncs, 3.5, 0, true)] // Steady latency between the threshold and the next bucket bound
+    [InlineData(Commits, 2.5, 20, false)]
+    [InlineData(Commits, 5, 20, true)]
+    public async Task Raised_thresholds_also_raise_the_length_of_a_stall(string metric, double seconds, int period, bool pages)
+    {
+        var directory = Directory.CreateTempSubdirectory("disk-stall-rules-");
+        try
+        {
+            var (exitCode, _, errors) = await ExporterProcess.RunAsync(
+                ["rules", "--output", directory.FullName, "--set", "EtcdWalFsyncSlow.page=3s", "--set", "EtcdBackendCommitSlow.page=1s"]);
+            exitCode.Should().Be(0, errors);
+
+            var fired = await FindPagesAsync(CreateHistogram(metric, 10, seconds, period), Path.Combine(directory.FullName, ServerRules));
+
+            fired.Should().HaveCount(pages ? 1 : 0);
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
+
+    private static async Task<List<FiredAlert>> FindPagesAsync(IEnumerable<RecordedSeries> series, string rules) =>
+        [.. (await RecordingReplay.RunAsync(series, History + Recording.FaultAt + FaultLength, [rules], History)).Where(a => a.Pages)];
+
+    /// <summary>The member does one operation at a time. From the fault on, the first one in each period is slow.</summary>
+    /// <param name="period">The seconds between two slow operations, or 0 if all are slow.</param>
+    private static IEnumerable<RecordedSeries> CreateHistogram(string metric, int perSecond, double slowSeconds, int period)
+    {
+        var nextSlowAt = (History + Recording.FaultAt).TotalSeconds;
+        var end = nextSlowAt + FaultLength.TotalSeconds;
+        var operations = new List<(double EndedAt, double Seconds)>();
+        for (var now = 0.0; now < end; now += Math.Max(operations[^1].Seconds, 1.0 / perSecond))
+        {
+            var isSlow = now >= nextSlowAt;
+            var seconds = isSlow ? slowSeconds : FastSeconds;
+            operations.Add((now + seconds, seconds));
+            nextSlowAt += isSlow ? period : 0;
+        }
+
+        yield return CreateSeries("_sum", "", seconds => seconds);
+        yield return CreateSeries("_count", "", _ => 1);
+        yield return CreateSeries("_bucket", ",le=\"+Inf\"", _ => 1);
+        foreach (var bound in Enumerable.Range(0, 14).Select(i => (1 << i) / 1000.0))
+        {
+            yield return CreateSeries("_bucket", FormattableString.Invariant($",le=\"{bound}\""), seconds => seconds <= bound ? 1 : 0);
+        }
+
+        RecordedSeries CreateSeries(string suffix, string labels, Func<double, double> getValue)
+        {
+            var interval = Recording.ScrapeInterval.TotalSeconds;
+            var values =
+                from scrape in Enumerable.Range(0, (int)(end / interval) + 1)
+                let total = operations.TakeWhile(one => one.EndedAt <= scrape * interval).Sum(one => getValue(one.Seconds))
+                select total.ToString("0.###", CultureInfo.InvariantCulture);
+            return new(RecordedSeries.MemberTarget, TimeSpan.Zero, $"{metric}{suffix}{{instance=\"m0\"{labels}}}", [.. values]);
+        }
+    }
+}
