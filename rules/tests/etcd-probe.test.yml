@@ -65,7 +65,7 @@ tests:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has lost quorum."
-              description: "Cluster prod needs 1 more voting member(s) for quorum. Do now: Run etcd-probe-exporter check."
+              description: "Cluster prod has no quorum until 1 of its unavailable members can vote again. Do now: Run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdQuorumLost"

@@ -62,6 +62,12 @@ internal sealed record ClusterState(
     public IEnumerable<EndpointHealth> Members =>
         Endpoints.Where(e => e.State != EndpointState.Foreign).DistinctBy(e => (object?)e.LastMemberId ?? e.Label);
 
+    /// <summary>
+    /// Whether a member's disk stalled within about the last minute. Clients then send their backlog at once, so the rates of the last few
+    /// seconds do not show their load.
+    /// </summary>
+    public bool MayHaveBacklog => Endpoints.Any(endpoint => endpoint.Probes.Metrics?.HasLongFsync == true);
+
     /// <summary>The errors that currently make the credential files unusable. See <see cref="ClusterCredentials.Errors"/>.</summary>
     public IReadOnlyList<string> CredentialErrors { get; init; } = [];
 

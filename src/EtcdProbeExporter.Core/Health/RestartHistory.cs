@@ -23,6 +23,12 @@ internal sealed record RestartHistory
     /// <summary>An operator may restart a member twice in a row, for example to roll back a change.</summary>
     public const int MinRepeatedExits = 3;
 
+    /// <summary>A busy cloud volume has an fsync of one second now and then. It takes longer ones to end a lease.</summary>
+    public static readonly TimeSpan MinStall = TimeSpan.FromSeconds(3);
+
+    /// <summary>An exit follows a stall if it is noticed within this time. The last stall before an exit is often not measured.</summary>
+    private static readonly TimeSpan MaxTimeFromStallToExit = TimeSpan.FromSeconds(90);
+
     /// <summary>The number of observed exits. The real number can be higher.</summary>
     public int Exits { get; private init; }
 
@@ -31,6 +37,13 @@ internal sealed record RestartHistory
     public Instant LastExitAt { get; private init; }
 
     public bool IsRepeated => Exits >= MinRepeatedExits;
+
+    /// <summary>Whether the exits are repeated, and most came soon after a stall of the member's disk.</summary>
+    public bool FollowDiskStalls => IsRepeated && 2 * ExitsAfterStalls > Exits;
+
+    public int ExitsAfterStalls { get; private init; }
+
+    private Instant? StalledAt { get; init; }
 
     /// <summary>Whether the latest exit has been counted and no process has accepted connections since.</summary>
     private bool IsDown { get; init; }
@@ -48,7 +61,12 @@ internal sealed record RestartHistory
             return None;
         }
 
-        var history = Exits > 0 && now - LastExitAt > QuietPeriod ? this with { Exits = 0 } : this;
+        var history = Exits > 0 && now - LastExitAt > QuietPeriod ? this with { Exits = 0, ExitsAfterStalls = 0 } : this;
+        if (endpoint.Metrics?.LongestFsync is { } fsync && fsync.Length >= MinStall && fsync.SampledAt != history.StalledAt)
+        {
+            history = history with { StalledAt = fsync.SampledAt };
+        }
+
         if (state is EndpointState.Unreachable or EndpointState.Unknown)
         {
             var isRefused = endpoint.Operations.Any(o => o.Last is { Problem: ConnectionProblem.ConnectionRefused });
@@ -78,6 +96,7 @@ internal sealed record RestartHistory
     private RestartHistory AddExit(Instant now) => this with
     {
         Exits = Exits + 1,
+        ExitsAfterStalls = ExitsAfterStalls + (now - StalledAt <= MaxTimeFromStallToExit ? 1 : 0),
         FirstExitAt = Exits == 0 ? now : FirstExitAt,
         LastExitAt = now,
         ExitedStartTimeSeconds = StartTimeSeconds,

@@ -155,7 +155,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
         var canMoveClients = cause.Action == RemediationAction.Stop
             && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember or GateDenial.DataAtRisk;
-        return $"{GetInvestigation(cause, hasPeers)} {DescribeDenial(denial)}"
+        var reason = !hasPeers && denial == GateDenial.NoQuorum ? "Leave the member running: it is the only one." : DescribeDenial(denial);
+        return $"{GetInvestigation(cause, hasPeers)} {reason}"
             + (canMoveClients ? " If a Kubernetes API server uses only this member, take it out of its load balancer." : "");
     }
 

@@ -21,6 +21,7 @@ internal static class IncidentCause
         .OrderByDescending(fault => fault.Until is null)
         .ThenByDescending(fault => ClusterCauses.IsConclusive(fault.Definition))
         .ThenByDescending(fault => fault.Definition == ClusterCauses.RolledBack)
+        .ThenByDescending(fault => fault.Definition == DegradationCauses.StalledFsync)
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Consequence)
         .ThenByDescending(GetHeldSevereSeconds)
         .ThenByDescending(fault => fault.TimeAsCause.Seconds)

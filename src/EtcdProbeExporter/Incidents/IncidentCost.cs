@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -10,6 +11,10 @@ internal sealed record IncidentCost
 
     [Description("Time during which no endpoint acknowledged a write. Null if unknown, as when writes are not probed.")]
     public double? NotWritableSeconds { get; init; }
+
+    [Description("Number of separate outages that make up that time. Omitted if there was none, and by older releases.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int WriteOutages { get; init; }
 
     [Description("Latency of the slowest acknowledged probe write. Null if no write was acknowledged.")]
     public double? SlowestWriteSeconds { get; init; }

@@ -39,6 +39,7 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
             {
                 WritesFailed = Cost.WritesFailed + delta.Writes.Failed,
                 NotWritableSeconds = seconds is { } known ? Math.Round(known, 3) : null,
+                WriteOutages = Cost.WriteOutages + (acknowledged is not null && acknowledged != LastAcknowledgedAt ? 1 : 0),
                 SlowestWriteSeconds = slowest > 0 ? Math.Round(slowest, 6) : null,
                 Endpoints = UpdateEndpointCosts(state, delta, isFirst),
             },

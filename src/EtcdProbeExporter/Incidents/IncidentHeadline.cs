@@ -45,9 +45,9 @@ internal static class IncidentHeadline
     private static string DescribeCause(Incident incident, bool isOngoing)
     {
         var cause = incident.Cause;
-        if (cause.Definition == ClusterCauses.RolledBack)
+        if (cause.IsInPastTense)
         {
-            return cause.Text; // It says how far the revision went back.
+            return cause.Text; // It says how far the revision went back, or how long the disks stalled.
         }
 
         if (isOngoing && cause.Definition.IsDegradation)
@@ -57,6 +57,18 @@ internal static class IncidentHeadline
 
         var subject = cause.Endpoint is null ? "The cluster" : DisplayFormat.FormatSubject(GetSubject(cause), incident.Cluster);
         return $"{subject} {GetPredicate(cause, isOngoing)}";
+    }
+
+    /// <summary>Returns the fault's own text while it lasts. Afterward, that text is quoted, because it is in the present tense.</summary>
+    public static string DescribeFault(Fault fault, Incident incident)
+    {
+        var isOver = fault.Until is not null || incident.Ended is not null;
+        if (!isOver || fault.IsInPastTense)
+        {
+            return fault.Text;
+        }
+
+        return $"{GetSubject(fault)} {GetPredicate(fault, isOngoing: false)}. Reported then: {fault.Text}";
     }
 
     private static string GetPredicate(Fault fault, bool isOngoing) =>
@@ -175,7 +187,8 @@ internal static class IncidentHeadline
         var writes = isExporterSide ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
-            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints{lasting(seconds)}";
+            var duration = cost.WriteOutages > 1 ? $" {cost.WriteOutages} times,{lasting(seconds)} in total" : lasting(seconds);
+            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints{duration}";
             if (writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds)
             {
                 return [failed];

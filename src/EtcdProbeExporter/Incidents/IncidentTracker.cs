@@ -73,6 +73,8 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>See <see cref="IncidentCostAccumulator"/>.</summary>
     private DateTimeOffset? LastAcknowledgedAt { get; init; }
 
+    private StallAttribution Stalls { get; init; } = StallAttribution.None;
+
     public IncidentTracker Update(Diagnosis diagnosis, EvaluationDelta delta)
     {
         var faults = GetFaults(diagnosis, delta.Elapsed);
@@ -89,7 +91,14 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
 
         // The recovery period counts, because etcd reports a slow fsync only when it completes. Samples from after the exporter's downtime
         // say nothing about an incident that ended during it.
-        return next.HasRecoveredDuringDowntime ? next : next with { Incident = AddMeasurements(next.Incident!, diagnosis) };
+        if (next.HasRecoveredDuringDowntime)
+        {
+            return next;
+        }
+
+        var isNew = !IsOpen || next.PreviousIncident is not null;
+        var stalls = (isNew ? StallAttribution.None : Stalls).Add(diagnosis.State, next.Incident!);
+        return next with { Incident = stalls.Apply(AddMeasurements(next.Incident!, diagnosis), diagnosis.State), Stalls = stalls };
     }
 
     private static Incident AddMeasurements(Incident incident, Diagnosis diagnosis) => incident with

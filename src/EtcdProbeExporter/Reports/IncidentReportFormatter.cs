@@ -149,7 +149,7 @@ internal static class IncidentReportFormatter
         var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
         yield return new("when", FormatPeriod(incident, now));
         var cause = incident.Cause;
-        yield return new("cause", cause.Text);
+        yield return new("cause", IncidentHeadline.DescribeFault(cause, incident));
         var others = incident.Faults.Where(f => f != cause).OrderBy(f => f.Since);
         foreach (var faults in others.GroupBy(f => f.Definition.Name))
         {
@@ -157,7 +157,7 @@ internal static class IncidentReportFormatter
             var name = IncidentHeadline.GetSubject(first);
             var members = faults.Select(IncidentHeadline.GetSubject).Where(other => other != name).Distinct().ToList();
             var suffix = members.Count > 0 ? $" (likewise {DisplayFormat.JoinNames(members)})" : "";
-            yield return new("also", $"{formatTime(first.Since)} {first.Text}{suffix}");
+            yield return new("also", $"{formatTime(first.Since)} {IncidentHeadline.DescribeFault(first, incident)}{suffix}");
         }
 
         yield return new("impact", FormatImpact(incident));

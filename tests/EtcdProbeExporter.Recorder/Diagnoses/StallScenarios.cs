@@ -17,7 +17,7 @@ internal static class StallScenarios
 
     public static IReadOnlyList<DiagnosisScenario> All { get; } =
     [
-        new("member-exits-after-stalls", 240, ExitAfterStallsAsync) { Members = 1, Cost = 1 },
+        new("member-exits-after-stalls", 260, ExitAfterStallsAsync) { Members = 1, Cost = 1 },
         .. from seconds in (int[])[12, 25, 40]
            from scenario in (DiagnosisScenario[])
            [
@@ -50,13 +50,17 @@ internal static class StallScenarios
         var member = run.Members[0];
         for (var i = 0; i < 4; i++)
         {
-            await StallAsync([member], seconds: 4);
-            await WaitAsync(15);
+            foreach (var seconds in (int[])[4, 6])
+            {
+                await StallAsync([member], seconds);
+                await WaitAsync(12);
+            }
+
             await StallAsync([member], seconds: 8);
             await member.KillAsync();
-            await WaitAsync(10);
+            await WaitAsync(8);
             member.Start();
-            await WaitAsync(i < 3 ? 25 : 0);
+            await WaitAsync(i < 3 ? 12 : 0);
         }
     }
 

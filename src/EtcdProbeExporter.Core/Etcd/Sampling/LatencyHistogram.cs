@@ -84,6 +84,21 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
     /// <summary>A lower bound of the slowest observation.</summary>
     public TimeSpan LongestAtLeast => ToTimeSpan(GetLowerBound(FindBucket(quantile: 1)));
 
+    /// <summary>
+    /// An estimate of the slowest observation: the sum without the others, which count as the middle of their buckets. It is precise only
+    /// if the others are few or fast.
+    /// </summary>
+    public TimeSpan Longest
+    {
+        get
+        {
+            var index = FindBucket(quantile: 1);
+            var others = Enumerable.Range(0, index).Sum(i => Buckets[i] * (GetLowerBound(i) + GetUpperBound(i)) / 2);
+            var estimate = (Sum - others) / Math.Max(1, Buckets[index]);
+            return ToTimeSpan(Math.Clamp(estimate, GetLowerBound(index), GetUpperBound(index)));
+        }
+    }
+
     /// <summary>Returns the number of observations in the buckets that lie entirely above the latency.</summary>
     public long CountAbove(TimeSpan latency) => Buckets.Where((_, i) => i > 0 && GetUpperBound(i - 1) >= latency.TotalSeconds).Sum();
 

@@ -42,9 +42,11 @@ internal static class MemberMetricsSummarizer
         }
 
         var seconds = summary.Window.TotalSeconds;
+        var fsyncs = Subtract(last.WalFsync, first.WalFsync);
         return summary with
         {
-            WalFsync = Subtract(last.WalFsync, first.WalFsync),
+            WalFsync = fsyncs,
+            LongestFsync = fsyncs?.CountAbove(LongFsync.MinLength) > 0 ? FindLongestFsync(samples) : null,
             BackendCommit = Subtract(last.BackendCommit, first.BackendCommit),
             RecentWalFsync = GetRecent(samples, static sample => sample.WalFsync),
             RecentBackendCommit = GetRecent(samples, static sample => sample.BackendCommit),
@@ -76,6 +78,17 @@ internal static class MemberMetricsSummarizer
             var added = counter(last) - counter(first);
             return added is >= 0 ? added : null;
         }
+    }
+
+    /// <summary>Compares consecutive samples, because the many fast fsyncs of the whole window would blur the length.</summary>
+    private static LongFsync? FindLongestFsync(ImmutableArray<MemberMetricsSample> samples)
+    {
+        var candidates =
+            from pair in samples.Zip(samples.Skip(1))
+            let added = Subtract(pair.Second.WalFsync, pair.First.WalFsync)
+            where added is not null
+            select new LongFsync(added.Longest, pair.Second.RespondedAt);
+        return candidates.MaxBy(fsync => fsync.Length);
     }
 
     private static TimeSpan? GetMeanGcPause(double? pauses, double? pausedSeconds, double windowSeconds)

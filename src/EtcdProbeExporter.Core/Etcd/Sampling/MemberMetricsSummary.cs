@@ -88,7 +88,10 @@ internal sealed record MemberMetricsSummary
     public SlowRequestTrend SlowRequestTrend { get; init; } = SlowRequestTrend.None;
 
     /// <summary>Whether the window has an fsync of over a second.</summary>
-    public bool HasLongFsync => WalFsync?.CountAbove(TimeSpan.FromSeconds(1)) > 0;
+    public bool HasLongFsync => WalFsync?.CountAbove(LongFsync.MinLength) > 0;
+
+    /// <summary>The longest such fsync in the window, or null if there is none.</summary>
+    public LongFsync? LongestFsync { get; init; }
 
     /// <summary>Whether the window has such an fsync, and a separate one occurred in the last few minutes.</summary>
     public bool HasRecurringLongFsyncs { get; init; }

@@ -193,7 +193,7 @@ groups:
         annotations:
           summary: etcd cluster has lost quorum.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} needs {{ $value | printf "%.0f" | reReplaceAll "-" "" }} more voting member(s) for quorum.
+            Cluster {{ $labels.etcd_cluster }} has no quorum until {{ $value | printf "%.0f" | reReplaceAll "-" "" }} of its unavailable members can vote again.
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         first_steps:

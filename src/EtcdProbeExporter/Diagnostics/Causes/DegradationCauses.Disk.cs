@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
 using static EtcdProbeExporter.Diagnostics.DisplayFormat;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
@@ -23,6 +24,9 @@ internal static partial class DegradationCauses
 
     public static readonly Cause SlowCommits = SlowFsyncs with { Alert = AlertCatalog.BackendCommitSlowTicket };
 
+    /// <summary>One fsync that covers an outage. No search finds it, because it is measured only when that outage is over.</summary>
+    public static readonly Cause StalledFsync = SlowFsyncs with { Alert = AlertCatalog.WalFsyncStalledTicket };
+
     private static IEnumerable<DegradationEvidence> FindSlowFsyncs(ClusterWindow window) =>
         FindSlowDisks(window, SlowFsyncs, window.Thresholds.WalFsync, _ => true);
 
@@ -42,12 +46,14 @@ internal static partial class DegradationCauses
     {
         var fsync = window.Thresholds.WalFsync;
         var stalling = window.Members.Where(member => (member.Metrics.HasRecurringLongFsyncs || fsync.HasStalledAgain(member.Metrics))
-            && GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead
-            && GetLongest(member) >= fsync.Threshold.Critical
-            && !MayBeCpuDelay(GetLongest(member), member, window)).ToList();
+            && GetLongest(member) >= fsync.Threshold.Critical).ToList();
+
+        // A local read also waits for a commit. One member that does not pause is therefore enough to show that the disks stall.
+        var notPausing = stalling.FindAll(member =>
+            GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead && !MayBeCpuDelay(GetLongest(member), member, window));
         return
-            from suspect in window.SelectSuspects(stalling, member => GetLongest(member).TotalSeconds)
-            let names = JoinNames([.. stalling.Select(member => member.Name)])
+            from suspect in window.SelectSuspects(notPausing, member => GetLongest(member).TotalSeconds)
+            let names = IsEverywhere(stalling, window) ? "all members" : JoinNames([.. stalling.Select(member => member.Name)])
             let finding = CreateFinding(
                 SlowFsyncs,
                 suspect,
@@ -70,6 +76,20 @@ internal static partial class DegradationCauses
         static TimeSpan GetLongest(MemberWindow member) => member.Metrics.WalFsync!.LongestAtLeast;
     }
 
+    /// <summary>A restart resets the member's own figures, so this relies on what preceded each exit.</summary>
+    private static IEnumerable<DegradationEvidence> FindStallsBeforeExits(ClusterWindow window) =>
+        from member in window.Members
+        let restarts = member.Endpoint.Restarts
+        where restarts.FollowDiskStalls
+        let finding = CreateFinding(
+            SlowFsyncs,
+            member,
+            [member],
+            $"{member.Name} keeps exiting after its disk stalls",
+            $"{restarts.ExitsAfterStalls} of {restarts.Exits} exits followed a WAL fsync of over {FormatDuration(RestartHistory.MinStall)}")
+        let described = finding with { Headline = DescribeSlowDisks(window.Thresholds.WalFsync, [member], isEverywhere: false) }
+        select new DegradationEvidence(described, RestartHistory.MinStall) { DiskStep = window.PreviousDiskStep ?? new SlowDiskStep() };
+
     /// <summary>Reports the remaining slow commits without a cause.</summary>
     private static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
         from evidence in FindSlowDisks(window, EndpointCauses.Slow, window.Thresholds.BackendCommit, _ => true)
@@ -80,6 +100,11 @@ internal static partial class DegradationCauses
     {
         var slow = FindMembersAboveThreshold(window, operation);
         var stillSlow = slow.FindAll(member => operation.IsStillSlow(member.Metrics) && pointsToDisk(member.Metrics));
+
+        // One slow response keeps a member from being the suspect, but not from being listed with disks that are about as slow.
+        var slowest = slow.Max(member => operation.GetMean(member.Metrics));
+        slow = [.. window.Members.Where(member => slow.Contains(member)
+            || (operation.IsSlowOnAverage(member.Metrics) && ReliefFactor * operation.GetMean(member.Metrics) >= slowest))];
         var isEverywhere = IsEverywhere(slow, window);
         var fsync = window.Thresholds.WalFsync;
         var commit = window.Thresholds.BackendCommit;

@@ -68,7 +68,8 @@ internal static partial class DegradationCauses
     {
         var before = window.Baseline.FindPeriod(member.Label)
             ?? window.Baseline.Members.GetValueOrDefault(member.Label)?.Signals.SinceStart;
-        return before is not null && member.Metrics.Signals.Recent is { } recent
+        var history = member.Metrics.Signals;
+        return before is not null && (window.State.MayHaveBacklog ? history.LastMinute : history.Recent) is { } recent
             ? [.. Baseline.Compare(before, recent).Where(change => change.IsRise)]
             : null;
     }

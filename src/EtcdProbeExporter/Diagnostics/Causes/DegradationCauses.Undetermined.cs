@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 // Slow requests for which the figures identify no resource.
 internal static partial class DegradationCauses
 {
-    /// <summary>Promotes the finding of one slow endpoint, preferably the leader, and adds what the figures rule out.</summary>
+    /// <summary>Promotes the finding of one slow endpoint, preferably the leader, and adds what the figures do not show.</summary>
     private static IEnumerable<DegradationEvidence> FindSlowRequests(ClusterWindow window) =>
         from finding in window.Findings
         where finding is { Cause: { State: EndpointState.Slow, Action: RemediationAction.Investigate }, IsAlwaysConsequence: false }
@@ -19,7 +19,7 @@ internal static partial class DegradationCauses
         let described = AddClientWork(AddRuledOut(finding, member, window), window, IsClientWork)
         select new DegradationEvidence(described, member.Delay) { ShowsImpact = true };
 
-    /// <summary>Adds the resources that the figures of every member rule out.</summary>
+    /// <summary>Adds the resources for which no member's figures show a problem.</summary>
     private static Finding AddRuledOut(Finding finding, MemberWindow suspect, ClusterWindow window)
     {
         finding = finding with { DegradedEndpoints = [suspect.Label] };
@@ -54,9 +54,9 @@ internal static partial class DegradationCauses
         {
             NotRuledOut = Select(
                 (!areDisksFast && finding.Cause == EndpointCauses.Slow, $"the disk of {nodes}"),
-                (!hasEnoughCpu, $"the CPU load and memory of {nodes}"),
+                (true, $"the CPU load and memory of {nodes}"), // A member at its CPU limit can still serve its metrics quickly.
                 (window.State.View.MemberList is not [_], "the peer network (port 2380)")),
-            Evidence = JoinEvidence(finding.Evidence, ruledOut.Count > 0 ? $"the members' metrics rule out {JoinNames(ruledOut)}" : ""),
+            Evidence = JoinEvidence(finding.Evidence, ruledOut.Count > 0 ? $"the members' metrics show no sign of {JoinNames(ruledOut)}" : ""),
         };
 
         // Any rise that the list of changes would show counts, although a finding about load needs a larger one.

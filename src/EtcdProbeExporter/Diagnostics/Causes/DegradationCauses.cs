@@ -17,11 +17,12 @@ internal static partial class DegradationCauses
     /// </summary>
     private static readonly Func<ClusterWindow, IEnumerable<DegradationEvidence>>[] Searches =
     [
-        FindClientLoad, FindSlowFsyncs, FindRareLongFsyncs, FindCpuStarvation, FindSlowCommits, FindSlowPeerLink, FindRepeatedElections,
-        FindSlowPeerNetwork, FindSlowRequests, FindSlowBackend,
+        FindClientLoad, FindSlowFsyncs, FindRareLongFsyncs, FindStallsBeforeExits, FindCpuStarvation, FindSlowCommits, FindSlowPeerLink,
+        FindRepeatedElections, FindSlowPeerNetwork, FindSlowRequests, FindSlowBackend,
     ];
 
-    public static IReadOnlyList<Cause> All => [ClientLoad, SlowFsyncs, CpuStarvation, SlowCommits, SlowPeerLink, RepeatedElections];
+    public static IReadOnlyList<Cause> All =>
+        [ClientLoad, SlowFsyncs, StalledFsync, CpuStarvation, SlowCommits, SlowPeerLink, RepeatedElections];
 
     /// <summary>Returns the evidence for each suspect of each cause, in the order of the searches.</summary>
     public static IReadOnlyList<DegradationEvidence> FindEvidence(ClusterWindow window) =>

@@ -82,6 +82,7 @@ internal static partial class EndpointCauses
         State = EndpointState.Unreachable,
         Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
             && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
+        Symptom = SymptomKind.Exit,
         StepRunbook = Cause.StartupRunbook,
     };
 

@@ -20,4 +20,7 @@ internal enum SymptomKind
 
     /// <summary>A fault of the degraded member that is an outage of its own if it lasts.</summary>
     BriefOutage,
+
+    /// <summary>The process keeps exiting. k3s exits with its embedded etcd if a stalled disk ends its leader election.</summary>
+    Exit,
 }

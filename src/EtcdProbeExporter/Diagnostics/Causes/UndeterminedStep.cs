@@ -44,7 +44,6 @@ internal static class UndeterminedStep
             (true, null) => "check the network path to {endpoint} and the CPU load of node {node}: requests that need no disk are slow too",
             (true, { } others) => $"check {DisplayFormat.JoinNames(["the network path to {endpoint}", .. others])}, and {Log}",
             (false, null) => $"{Log} on node {{node}}: {(isAlone ? LogHintsWithoutPeers : LogHints)}",
-            (false, []) => $"{Log} for slow applies",
             (false, { } others) => $"{Log} for slow applies, and check {DisplayFormat.JoinNames(others)}",
         };
     }

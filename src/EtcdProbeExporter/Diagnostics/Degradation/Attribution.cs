@@ -79,8 +79,9 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     {
         var symptom = GetSymptom(finding);
 
-        // Slowness is compared with the current figures, so it does not matter what slowed the member down before.
-        var cameFirst = symptom == SymptomKind.Slowness || state.Probes.TakenAt - finding.Age >= EarliestSymptomAt;
+        // Slowness is compared with the current figures, so it does not matter what slowed the member down before. Each exit has its own
+        // record of what preceded it.
+        var cameFirst = symptom is SymptomKind.Slowness or SymptomKind.Exit || state.Probes.TakenAt - finding.Age >= EarliestSymptomAt;
         return cameFirst && GetAffectedEndpoints(finding, state).All(endpoint => ExplainsSymptom(symptom, endpoint, finding.Age));
     }
 
@@ -114,6 +115,7 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
             SymptomKind.InternalStall => CanStall(endpoint) && (isBrief || IsStillCommitting(endpoint)),
             SymptomKind.BlockedWal => CanStall(endpoint) && (isBrief || !IsStale) && GetDisk(endpoint).AreFsyncsCompleting,
             SymptomKind.BriefOutage => CanStall(endpoint) && isBrief,
+            SymptomKind.Exit => Evidence.IsAboutDisk && Evidence.Affects(endpoint.Label) && endpoint.Restarts.FollowDiskStalls,
             _ => false,
         };
     }

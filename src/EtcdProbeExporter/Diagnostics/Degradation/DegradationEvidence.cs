@@ -14,6 +14,8 @@ internal sealed record DegradationEvidence(Finding Finding, TimeSpan Latency)
     /// <summary>Whether the figures identify a resource. Otherwise, the finding only reports that requests are slow.</summary>
     public bool HasKnownCause => Finding.Cause!.IsDegradation;
 
+    public bool IsAboutDisk => Finding.Cause!.Target == RemediationTarget.Disk;
+
     /// <summary>Identifies the degradation from one evaluation to the next.</summary>
     public string Key => HasKnownCause ? Finding.Cause!.Name : "";
 

@@ -1,0 +1,107 @@
+using System.Collections.Immutable;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// Makes a disk the cause of an incident if one of its fsyncs covers most of the outage. etcd measures an fsync when it returns, so that
+/// evidence arrives after the faults that it explains. This immutable record collects it during one incident.
+/// </summary>
+internal sealed record StallAttribution
+{
+    public static readonly StallAttribution None = new();
+
+    /// <summary>A shorter fsync makes no probe time out at the default settings, so it explains no outage.</summary>
+    private static readonly TimeSpan MinLength = TimeSpan.FromSeconds(4);
+
+    /// <summary>The longest fsync of each member, by endpoint.</summary>
+    private ImmutableDictionary<string, Stall> Stalls { get; init; } = ImmutableDictionary<string, Stall>.Empty;
+
+    public StallAttribution Add(ClusterState state, Incident incident)
+    {
+        var longer =
+            from member in state.Members
+            let fsync = member.Probes.Metrics?.LongestFsync
+            where fsync?.Length >= MinLength && !(Stalls.GetValueOrDefault(member.Label)?.Length >= fsync.Length)
+            let endedAt = state.TakenAt - (state.Probes.TakenAt - fsync.SampledAt)
+            where endedAt > incident.Began
+            let name = DisplayFormat.GetUniqueMemberName(member.Probes, state.View)
+            select KeyValuePair.Create(member.Label, new Stall(member.Label, name, fsync.Length, endedAt));
+        return this with { Stalls = Stalls.SetItems(longer) };
+    }
+
+    /// <summary>Returns the incident with a fault for the stalled disks, or unchanged if they do not explain it.</summary>
+    public Incident Apply(Incident incident, ClusterState state)
+    {
+        var outageSeconds = incident.Cost.Endpoints.Select(cost => cost.NotWritableSeconds).Append(incident.Cost.NotWritableSeconds ?? 0).Max();
+        var stalls = Stalls.Values.Where(stall => 2 * stall.Length.TotalSeconds > outageSeconds && !WasPaused(stall, incident))
+            .OrderBy(stall => stall.Name, StringComparer.Ordinal).ToList();
+        var others = incident.Faults.Where(fault => fault.Definition != DegradationCauses.StalledFsync).ToList();
+        if (stalls.Count == 0 || others.Count >= IncidentTracker.MaxFaults || IsAlreadyNamed(stalls, IncidentCause.SelectBestSupported(others)))
+        {
+            return incident;
+        }
+
+        return incident with { Faults = IncidentCause.Mark([CreateFault(stalls, incident, state), .. others]) };
+    }
+
+    /// <summary>A process that pauses during an fsync measures the pause. Unlike a member that waits for its disk, it does not respond.</summary>
+    private static bool WasPaused(Stall stall, Incident incident) =>
+        incident.Timeline.Any(e => e.Endpoint == stall.Endpoint && EnumLabels.Find<EndpointState>(e.After) == EndpointState.Unresponsive)
+        || incident.Faults.Any(fault => fault.Endpoint == stall.Endpoint && fault.Definition == DegradationCauses.CpuStarvation);
+
+    /// <summary>Whether the diagnosis found the same disks while they stalled, or found that they keep doing so.</summary>
+    private static bool IsAlreadyNamed(List<Stall> stalls, Fault cause)
+    {
+        if (cause.Cause == DegradationCauses.SlowFsyncs.Name)
+        {
+            return cause.Until is null;
+        }
+
+        return cause.Cause == EndpointCauses.DiskStalled.Name && stalls is [var only] && only.Endpoint == cause.Endpoint;
+    }
+
+    private static Fault CreateFault(List<Stall> stalls, Incident incident, ClusterState state)
+    {
+        var longest = stalls.MaxBy(stall => stall.Length)!;
+        var seconds = Math.Round(longest.Length.TotalSeconds, 3);
+        var startedAt = longest.EndedAt - longest.Length;
+        return new Fault
+        {
+            Alert = DegradationCauses.StalledFsync.Alert.Name,
+            Endpoint = stalls[0].Endpoint,
+            Member = stalls[0].Member,
+            Level = Severity.Critical.Label(),
+            State = null,
+            Stall = null,
+            Cause = DegradationCauses.StalledFsync.Name,
+            Text = Describe(stalls, longest.Length, state),
+            Since = startedAt > incident.Began ? startedAt : incident.Began,
+            Until = incident.Faults.Max(fault => fault.Until) is { } cleared && cleared < longest.EndedAt ? cleared : longest.EndedAt,
+            Seconds = seconds,
+        };
+    }
+
+    private static string Describe(List<Stall> stalls, TimeSpan length, ClusterState state)
+    {
+        const string Caveat = "A pause of the whole process or VM can look the same";
+        var duration = DisplayFormat.FormatDuration(length);
+        if (stalls is [var only])
+        {
+            return $"The disk of {only.Name} stalled: one WAL fsync took about {duration}. {Caveat}";
+        }
+
+        var names = stalls.Count == state.View.MemberList?.Count ? "all members" : DisplayFormat.JoinNames([.. stalls.Select(s => s.Name)]);
+        return $"The disks of {names} stalled for about {duration}, so they likely share storage. {Caveat}";
+    }
+
+    /// <param name="Member">The name of the member, or empty if it is unknown or not unique.</param>
+    private sealed record Stall(string Endpoint, string Member, TimeSpan Length, DateTimeOffset EndedAt)
+    {
+        public string Name => Member.Length > 0 ? Member : Endpoint;
+    }
+}
