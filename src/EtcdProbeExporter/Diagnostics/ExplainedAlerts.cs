@@ -63,6 +63,11 @@ internal static class ExplainedAlerts
             return root.Endpoint is null || problem.Endpoint is null || root.Endpoint == problem.Endpoint;
         }
 
+        if (root.IsDegradation && Ranking.MakesQuorumWait(problem, root, diagnosis.State))
+        {
+            return true;
+        }
+
         // While the cluster commits nothing, requests fail on its healthy members too.
         var failsWithCluster = diagnosis.State.Probes.IsWritable == false && finding.Cause!.Symptom == SymptomKind.Failure;
         return problem is { IsAboutData: false, IsRollback: false } && (finding.IsAlwaysConsequence || failsWithCluster);

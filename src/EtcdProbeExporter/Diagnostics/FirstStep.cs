@@ -157,7 +157,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember or GateDenial.DataAtRisk;
         var reason = !hasPeers && denial == GateDenial.NoQuorum ? "Leave the member running: it is the only one." : DescribeDenial(denial);
         return $"{GetInvestigation(cause, hasPeers)} {reason}"
-            + (canMoveClients ? " If a Kubernetes API server uses only this member, take it out of its load balancer." : "");
+            + (canMoveClients ? " If a Kubernetes API server uses only this member, set its --etcd-servers to the others." : "");
     }
 
     private static string GetInvestigation(Cause cause, bool hasPeers) => cause.Action switch

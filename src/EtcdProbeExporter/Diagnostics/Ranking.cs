@@ -56,6 +56,23 @@ internal static class Ranking
             .ToList();
     }
 
+    /// <summary>
+    /// Returns whether the fault is that of a missing member, without which the quorum needs a degraded one. Every write then waits for
+    /// the degraded member, even after a leadership transfer.
+    /// </summary>
+    public static bool MakesQuorumWait(Finding fault, Finding degradation, ClusterState state)
+    {
+        if (fault.Cause!.IsExporterSide || !IsMissing(state.FindEndpoint(fault.Endpoint)))
+        {
+            return false;
+        }
+
+        var fastVoters = state.View.Voters?.Count(v => !IsMissing(v.Endpoint) && !degradation.DegradedEndpoints.Contains(v.Endpoint?.Label));
+        return state.View.FailureTolerance == 0 || fastVoters == state.View.QuorumSize - 1;
+
+        static bool IsMissing(EndpointHealth? endpoint) => endpoint is { IsResponding: false } or { State: EndpointState.NoLeader };
+    }
+
     private static bool HasOutage(ClusterState state) => state.View.FailureTolerance < 0 || state.Probes.IsWritable == false;
 
     /// <summary>Returns whether the finding is a fault on the path of the requests that the critical fault affects.</summary>
@@ -78,11 +95,9 @@ internal static class Ranking
             return false;
         }
 
-        // While the quorum lacks another member, every write waits for the slow one, even after a leadership transfer.
         if (critical.IsDegradation)
         {
-            return state.View.FailureTolerance == 0
-                && state.FindEndpoint(finding.Endpoint) is { IsResponding: false } or { State: EndpointState.NoLeader };
+            return MakesQuorumWait(finding, critical, state);
         }
 
         // Requests that were sent before an election still wait for the previous leader.

@@ -198,12 +198,16 @@ internal sealed record ClusterView
             return null;
         }
 
-        // The followers identify the leader. If the leader has no current sample, use the endpoint at which it last responded or that it
-        // advertises.
-        var endpoint = members.FirstOrDefault(s => s.Status.MemberId == agreed.Leader)?.Endpoint
+        // The followers identify the leader. Its newest sample may come through a load balancer, so its first own endpoint is preferred.
+        // If the leader has no current sample, use the endpoint at which it last responded or that it advertises.
+        var endpoint = endpoints.FirstOrDefault(IsLeadersOwnEndpoint)?.Label
+            ?? members.FirstOrDefault(s => s.Status.MemberId == agreed.Leader)?.Endpoint
             ?? voters?.FirstOrDefault(v => v.Member.Id == agreed.Leader)?.Endpoint?.Label
             ?? endpoints.FirstOrDefault(e => e.LastMemberId == agreed.Leader)?.Label;
         return new LeaderClaim(agreed.Leader, GetMemberName(list, agreed.Leader), endpoint ?? "", agreed.Term);
+
+        bool IsLeadersOwnEndpoint(EndpointHealth candidate) =>
+            candidate is { State: not EndpointState.Foreign, Probes.Status.ClaimsLeadership: true } && candidate.LastMemberId == agreed.Leader;
     }
 
     /// <summary>Returns false if the members rule out a leader, or null if there may be one that they do not identify.</summary>

@@ -30,10 +30,11 @@ groups:
           summary: etcd member WAL fsync latency is high.
           description: >-
             ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.ticket}).
-            Do now: ${member_step_or}${slow_disk_step}{{ end }}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Reduce the load on member {member}. If it is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Then find the process or the limit that slows the disk of node {node}."
+        ## SlowDiskStep has the same three parts, and answers the two conditions from the members' metrics.
+        first_steps: &slow_disk_steps
+          otherwise: "If member {member} is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of node {node}: find the process or the limit that slows it."
       ## The range is a literal [1m30s], because it must not grow with scrape_interval.
       # Pages if a member's disk is slow, and is still so after the "for" duration.
       # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
@@ -59,7 +60,7 @@ groups:
           summary: etcd member WAL fsync latency is very high.
           description: >-
             ${member}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
-            Do now: ${member_step_or}${slow_disk_step}{{ end }}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
       # Warns at once after an fsync above 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
@@ -117,10 +118,9 @@ groups:
           summary: etcd member backend commit latency is high.
           description: >-
             ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.ticket}).
-            Do now: ${member_step_or}${slow_disk_step}{{ end }}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
-        first_steps:
-          otherwise: "Reduce the load on member {member}. If it is the leader and another voter's disk is several times faster, transfer leadership (etcdctl move-leader). Move its clients to faster members, if any. Then find the process or the limit that slows the disk of node {node}."
+        first_steps: *slow_disk_steps
       # The same page for backend commits, with two differences. A commit counts as long only from four times the threshold, because it makes two
       # fdatasync calls, and compactions prolong single commits. The range is 75s, so that one minute of other I/O on the node does not page.
       - alert: EtcdBackendCommitSlow
@@ -142,7 +142,7 @@ groups:
           summary: etcd member backend commit latency is very high.
           description: >-
             ${member}: the slowest backend commits take about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
-            Do now: ${member_step_or}${slow_disk_step}{{ end }}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
       # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
       # fsync adds no sample to the histogram, so the latency alerts cannot see it.

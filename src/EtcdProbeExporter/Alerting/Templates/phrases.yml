@@ -61,11 +61,6 @@ disk_histograms: >-
 # Keeps the series whose labels match no probed cluster. The range bridges an exporter's failed scrapes.
 outside_probed_clusters: 'unless on (${cluster_labels}) last_over_time(etcd_probe_endpoint_configured{${probe_selector}}[10m])'
 
-# The step for a slow disk without a diagnosis, in the order of the runbook EtcdWalFsyncSlow.
-slow_disk_step: >-
-  If it is the leader and another voter's disk is several times faster, transfer leadership.
-  Move its clients to faster members, if any. Reduce other I/O on its disk.
-
 # The subject of a description about an endpoint.
 endpoint: >-
   {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }})

@@ -1,19 +1,20 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Etcd.Sampling;
-using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
-// Compares the members' disks, to decide whether moving the leadership or the clients would help.
+// Decides from a WriteEstimate whether moving the leadership or the clients would help.
 internal static partial class DegradationCauses
 {
-    /// <summary>A move is advised if a disk is this many times as slow as another.</summary>
-    private const int ReliefFactor = 3;
+    /// <summary>A transfer is advised if it makes commits this many times as fast. Disks that differ less are slow together.</summary>
+    private const double ReliefFactor = 3;
 
-    /// <summary>The advice then stays down to this factor, so that it does not change with each sample.</summary>
-    private const int KeptReliefFactor = 2;
+    /// <summary>The same for moving clients. They gain less, because they wait for the commit wherever they are.</summary>
+    private const double ClientReliefFactor = 1.5;
 
+    /// <summary>Returns the step, or null if the figures are missing and the cause's own, conditional step applies.</summary>
     private static SlowDiskStep? CreateDiskStep(MemberWindow suspect, ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
@@ -23,95 +24,77 @@ internal static partial class DegradationCauses
             return new SlowDiskStep { MayBePausing = true };
         }
 
-        // Without permission to read the status, any member may be the leader. The cause's own step allows for that.
-        if (window.Members.All(member => member.Endpoint.Probes.Status is null && member.Endpoint.Traits.IsUsable))
+        // An election or a missed sample does not change the step.
+        var previous = window.PreviousDiskStep;
+        var estimate = WriteEstimate.Create(window, member => MeasureDisk(member, suspect, window));
+        if (estimate is null || window.Leader is not { } leader || !estimate.DiskDelays.ContainsKey(leader))
         {
-            return null;
+            return previous;
         }
 
-        var step = new SlowDiskStep { HasFasterMember = HasFasterMember(suspect, window) };
-        if (SlowDiskStep.FindLeader(window) is not { } leader || FindDelaysNotDueToLoad(leader, window) is not [_, ..] delays)
+        var slow = estimate.DiskDelays.Where(voter => voter.Value >= fsync.Threshold.Warning).ToDictionary();
+        var slowestTwo = slow.Values.OrderDescending().Take(2).ToList();
+        var areSlowTogether = slowestTwo is [var first, var second] && !Exceeds(first, second, ReliefFactor, previous?.AreSlowTogether == false);
+        if (slow.TryGetValue(leader, out var leaderDelay) && MayBeBusy(leader, leaderDelay, window))
         {
-            return step;
+            return new SlowDiskStep { AreSlowTogether = areSlowTogether };
         }
 
-        return step with { SlowLeader = leader.Label, Successor = SelectSuccessor(leader, delays, window)?.Label };
+        var successor = slow.ContainsKey(leader) ? SelectSuccessor(leader, estimate, window) : null;
+        var clientTimes = estimate.DiskDelays.Keys.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));
+        var toLeave = slow.Keys.Where(member =>
+            Exceeds(clientTimes[member], clientTimes.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true));
+        return new SlowDiskStep
+        {
+            Leader = leader.Label,
+            Successor = successor?.Label,
+            MembersToLeave = [.. toLeave.Select(member => member.Name).Order(StringComparer.Ordinal)],
+            AreSlowTogether = areSlowTogether,
+        };
     }
 
-    private static bool? HasFasterMember(MemberWindow suspect, ClusterWindow window)
+    private static MemberWindow? SelectSuccessor(MemberWindow leader, WriteEstimate estimate, ClusterWindow window)
     {
-        var factor = window.PreviousDiskStep?.HasFasterMember == true ? KeptReliefFactor : ReliefFactor;
-        var serving = window.Members.Where(member => member.Endpoint is { IsResponding: true, State: not EndpointState.Learner }).ToList();
-        if (serving.Exists(member => IsFaster(member, FindDiskDelays(suspect, window), factor)))
-        {
-            return true;
-        }
+        var advised = window.FindMember(window.PreviousDiskStep?.Successor);
+        var helpful = estimate.DiskDelays.Keys
+            .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !WaitsForCpu(voter, window))
+            .Where(voter => Exceeds(estimate.GetCommitTime(leader), estimate.GetCommitTime(voter), ReliefFactor, voter == advised))
+            .ToDictionary(voter => voter, voter => estimate.GetClientTime(voter, leader: voter));
 
-        var hasUnprobedVoter = window.State.View.Voters?.Count > window.Members.Count;
-        return hasUnprobedVoter || serving.Exists(member => member.Metrics.WalFsync is null) ? null : false;
-    }
-
-    private static MemberWindow? SelectSuccessor(MemberWindow leader, List<DiskDelay> delays, ClusterWindow window)
-    {
-        var voters = window.Members
-            .Where(member => SlowDiskStep.CanTakeOver(member, window) && !WaitsForCpu(member, window) && !IsSlower(member, leader))
-            .ToList();
-        var advised = voters.Find(voter => voter.Label == window.PreviousDiskStep?.Successor);
-        if (advised is not null && IsFaster(advised, delays, KeptReliefFactor))
-        {
-            return advised;
-        }
-
-        // The name decides between similar disks, so that check and every exporter name the same voter.
-        return voters.Where(voter => IsFaster(voter, delays, ReliefFactor))
-            .OrderBy(voter => voters.Exists(other => IsSlower(voter, other)))
+        // The name decides between similar voters, so that check and every exporter name the same one.
+        return helpful.Keys.OrderByDescending(voter => voter == advised)
+            .ThenBy(voter => helpful[voter] >= ClientReliefFactor * helpful.Values.Min())
             .ThenBy(voter => voter.Name, StringComparer.Ordinal)
             .FirstOrDefault();
-
-        bool IsSlower(MemberWindow member, MemberWindow other) => IsFaster(other, FindDiskDelays(member, window), KeptReliefFactor);
     }
 
-    private static bool IsFaster(MemberWindow member, IEnumerable<DiskDelay> delays, int factor) =>
-        delays.Any(delay => delay.Latency >= factor * delay.Measure(member.Metrics));
-
-    private static IEnumerable<DiskDelay> FindDiskDelays(MemberWindow member, ClusterWindow window)
-    {
-        var metrics = member.Metrics;
-        var fsync = window.Thresholds.WalFsync;
-        foreach (var operation in new[] { fsync, window.Thresholds.BackendCommit })
-        {
-            // The p99 of a few operations is only the slowest one, so the mean is the steadier figure.
-            if (operation.IsSlowOnAverage(metrics))
-            {
-                yield return new DiskDelay(operation, operation.GetMean(metrics), operation.GetMean);
-            }
-            else if (operation.GetSeverity(metrics) == Severity.Critical || (operation == fsync && metrics.HasLongFsync))
-            {
-                yield return new DiskDelay(operation, operation.GetLongest(metrics), operation.GetLongest);
-            }
-        }
-    }
+    /// <summary>What held in the previous evaluation needs only half the margin, so that the step does not change with each sample.</summary>
+    private static bool Exceeds(TimeSpan value, TimeSpan other, double factor, bool heldBefore) =>
+        value >= (heldBefore ? (1 + factor) / 2 : factor) * other;
 
     /// <summary>
-    /// Waiting for CPU prolongs fsyncs and commits even if no member stands out as starved. They point to the disk only if they take
-    /// several times as long as work that needs no disk.
+    /// Returns the latency of one fdatasync, of which a backend commit makes two. The mean is the steadier figure, but hides the stalls of
+    /// a disk that is fast on average. The suspect decides which one is used for all members.
     /// </summary>
-    private static List<DiskDelay> FindDelaysNotDueToLoad(MemberWindow leader, ClusterWindow window)
+    private static TimeSpan? MeasureDisk(MemberWindow member, MemberWindow suspect, ClusterWindow window)
     {
-        // One slow response postpones the advice, but only a series of them withdraws it.
-        var metrics = leader.Metrics;
-        var usualResponse = CpuEvidence.ExcludeCommitWait(metrics.ResponseTime, metrics) ?? TimeSpan.Zero;
-        var minLatency = window.PreviousDiskStep?.SlowLeader == leader.Label
-            ? KeptReliefFactor * (usualResponse - metrics.NetworkDelay)
-            : ReliefFactor * (GetCpuDelay(leader) - metrics.NetworkDelay);
-        var delays = FindDiskDelays(leader, window).Where(delay => delay.Latency >= minLatency).ToList();
+        var fsync = window.Thresholds.WalFsync;
+        var commit = window.Thresholds.BackendCommit;
+        var usesMean = fsync.IsSlowOnAverage(suspect.Metrics) || commit.IsSlowOnAverage(suspect.Metrics);
 
         // A commit also waits for the requests that use the backend, such as large lists.
-        var isBusy = FindGrowth(leader, window).Exists(change => change.Signal == Signals.Cpu);
-        return isBusy ? delays.FindAll(delay => delay.Operation == window.Thresholds.WalFsync) : delays;
+        var isBusy = FindGrowth(member, window).Exists(change => change.Signal == Signals.Cpu);
+        return Measure(fsync)?.AtLeast(isBusy ? TimeSpan.Zero : Measure(commit) / 2 ?? TimeSpan.Zero);
+
+        TimeSpan? Measure(DiskOperation operation) => usesMean ? operation.GetMean(member.Metrics) : operation.GetLongest(member.Metrics);
     }
 
-    /// <summary>An operation that is slow on one member.</summary>
-    /// <param name="Measure">Returns the figure of another member to compare with <paramref name="Latency"/>.</param>
-    private sealed record DiskDelay(DiskOperation Operation, TimeSpan? Latency, Func<MemberMetricsSummary, TimeSpan?> Measure);
+    /// <summary>Waiting for CPU prolongs fsyncs too. They point to the disk only if they take far longer than work that needs none.</summary>
+    private static bool MayBeBusy(MemberWindow leader, TimeSpan diskDelay, ClusterWindow window)
+    {
+        var metrics = leader.Metrics;
+        var response = CpuEvidence.ExcludeCommitWait(metrics.ResponseTime, metrics) - metrics.NetworkDelay;
+        var cpuDelay = new[] { response, metrics.MeanGcPause }.Max() ?? TimeSpan.Zero;
+        return !Exceeds(diskDelay, cpuDelay, ReliefFactor, window.PreviousDiskStep?.Leader == leader.Label);
+    }
 }

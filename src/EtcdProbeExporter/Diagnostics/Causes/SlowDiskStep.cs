@@ -15,14 +15,17 @@ internal sealed record SlowDiskStep
         "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
         + "Only some of its fsyncs are slow, which a process that pauses also reports.";
 
-    /// <summary>The endpoint of the leader if its own disk is slow, or null.</summary>
-    public string? SlowLeader { get; init; }
+    /// <summary>The endpoint of the leader for which the moves were estimated, or null if none was.</summary>
+    public string? Leader { get; init; }
 
-    /// <summary>The endpoint of the voter that should replace <see cref="SlowLeader"/>, or null if none is known to be faster.</summary>
+    /// <summary>The endpoint of the voter that should replace the leader, or null if a transfer would not clearly help.</summary>
     public string? Successor { get; init; }
 
-    /// <summary>Whether another member has a much faster disk than the suspect, or null if the figures are missing.</summary>
-    public bool? HasFasterMember { get; init; }
+    /// <summary>The names of the members whose clients another member would serve clearly faster.</summary>
+    public IReadOnlyList<string> MembersToLeave { get; init; } = [];
+
+    /// <summary>Whether several disks are about as slow as each other, which points to storage that they share.</summary>
+    public bool AreSlowTogether { get; init; }
 
     /// <summary>Whether so few fsyncs are slow that the process may be pausing instead.</summary>
     public bool MayBePausing { get; init; }
@@ -43,10 +46,6 @@ internal sealed record SlowDiskStep
         return member.Endpoint.Traits.IsUsable || waitsForLeader;
     }
 
-    /// <summary>An exporter that probes only one member sees no quorum agree on the leader.</summary>
-    public static MemberWindow? FindLeader(ClusterWindow window) =>
-        window.Members is [{ Endpoint.Probes.Status.ClaimsLeadership: true } only] ? only : window.Leader;
-
     /// <summary>Returns the template of the step.</summary>
     /// <param name="window">The current window. The step outlives its evidence, and the leader may have changed since.</param>
     /// <param name="grownWork">The client work that may exhaust the disk, or null.</param>
@@ -58,28 +57,27 @@ internal sealed record SlowDiskStep
 
     private IEnumerable<string?> DescribeRelief(ClusterWindow window)
     {
-        var isStillLeader = SlowLeader is not null && SlowLeader == FindLeader(window)?.Label;
-        if (isStillLeader && window.FindMember(Successor) is { } successor && CanTakeOver(successor, window))
+        if (Leader == window.Leader?.Label && window.FindMember(Successor) is { } successor && CanTakeOver(successor, window))
         {
             yield return $"Transfer leadership to {successor.Name} (etcdctl move-leader).";
         }
 
-        if (HasFasterMember == true)
+        if (MembersToLeave.Count > 0)
         {
-            yield return "Move clients that are pinned to member {member} to the faster members.";
-        }
-        else if (HasFasterMember is null)
-        {
-            var transfer = isStillLeader && Successor is null ? "transfer leadership to it (etcdctl move-leader), and " : "";
-            yield return $"If another member has a much faster disk, {transfer}move clients that are pinned to member {{member}} there.";
+            var noun = MembersToLeave.Count == 1 ? "member" : "members";
+            yield return $"Move clients that are pinned to {noun} {DisplayFormat.JoinNames(MembersToLeave)} to the faster members.";
         }
     }
 
     private string DescribeRepair(Signal? grownWork)
     {
-        var owner = HasFasterMember == false ? "member {member} on node {node}" : "node {node}";
-        return grownWork is null
-            ? $"Reduce other I/O on the disk of {owner}: find the process or the limit that slows it."
-            : $"{grownWork.Check} Check the disk of {owner} for a throughput limit and other I/O.";
+        var owner = MembersToLeave.Count == 0 ? "member {member} on node {node}" : "node {node}";
+        return (AreSlowTogether, grownWork) switch
+        {
+            (false, null) => $"Reduce other I/O on the disk of {owner}: find the process or the limit that slows it.",
+            (false, { } work) => $"{work.Check} Check the disk of {owner} for a throughput limit and other I/O.",
+            (true, null) => "Reduce other I/O on the storage that the slow disks likely share: check the host, the datastore or the volumes' limits.",
+            (true, { } work) => $"{work.Check} Several disks are slow together, so check the host, the datastore or the volumes' limits.",
+        };
     }
 }

@@ -11,6 +11,8 @@ internal sealed class ClusterWindow
     /// <summary>A member stays among the suspects until another one is this many times worse.</summary>
     private const int SuspectFactor = 3;
 
+    private readonly List<string?> _outages;
+
     /// <param name="outages">The endpoints that are out of service for a reason of their own.</param>
     public ClusterWindow(ClusterState state, List<Finding> findings, DiagnosisMemory memory, List<string?> outages, Instant outageChangedAt)
     {
@@ -21,7 +23,7 @@ internal sealed class ClusterWindow
         Thresholds = memory.Thresholds;
         Timeout = memory.Timeout;
         PreviousDiskStep = memory.Degradation.DiskStep;
-        HasOutage = outages.Count > 0;
+        _outages = outages;
         OutageChangedAt = outageChangedAt;
         Start = Instant.Max(outageChangedAt, now - timing.Window);
         OngoingAfter = now - timing.Confirmation;
@@ -48,7 +50,7 @@ internal sealed class ClusterWindow
 
     public Instant Start { get; }
 
-    public bool HasOutage { get; }
+    public bool HasOutage => _outages.Count > 0;
 
     /// <summary>When an outage last began or ended. Earlier slow requests and elections are attributed to that outage.</summary>
     public Instant OutageChangedAt { get; }
@@ -63,6 +65,10 @@ internal sealed class ClusterWindow
     public TimeSpan? Delay => Members.Where(member => member.Delay > TimeSpan.Zero).Max(member => (TimeSpan?)member.Delay);
 
     public MemberWindow? Leader => FindMember(State.View.Leader?.Endpoint);
+
+    public bool IsRunning(MemberWindow member) => !_outages.Contains(member.Label) && !member.Endpoint.Traits.HasNoResponse;
+
+    public MemberWindow? FindMember(ulong id) => Members.FirstOrDefault(member => member.Endpoint.LastMemberId == id);
 
     public MemberWindow? FindMember(string? endpoint) => Members.FirstOrDefault(member => member.Label == endpoint);
 
