@@ -197,7 +197,7 @@ groups:
     annotations:
       summary: etcd cluster has lost quorum.
       description: >-
-        Cluster {{ $labels.etcd_cluster }} needs {{ $value | printf "%.0f" | reReplaceAll "-" "" }} more voting member(s) for quorum.
+        Cluster {{ $labels.etcd_cluster }} has no quorum until {{ $value | printf "%.0f" | reReplaceAll "-" "" }} of its unavailable members can vote again.
         Do now: {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}{{ end }}'

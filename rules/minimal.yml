@@ -1,6 +1,7 @@
 # Alerts for one etcd-probe-exporter and the members that it probes, with 15s scrapes. Critical alerts page, and warnings open a ticket.
 # This file is written by hand. To change a rule, copy the file and edit it. "etcd-probe-exporter rules --set" does not apply to it.
 # To change a disk threshold, choose one of etcd's bucket bounds (0.032, 0.064, 0.128, ... 2.048), and replace every limit in that rule with it.
+# Keep the rate of 0.02, and give the commit page's le="1.024" four times the bound.
 #
 # Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
 #   - the exporter's diagnosis, first step and links in each alert
@@ -25,8 +26,9 @@ groups:
           summary: etcd member WAL fsync latency is high.
           description: >-
             Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
-            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Reduce other I/O on its disk.
+            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
+            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
+            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # The second half is the threshold: the p99 is above it, or long fsyncs come more often than every 50s, which the p99 of a busy member misses.
@@ -44,8 +46,9 @@ groups:
           summary: etcd member WAL fsync latency is very high.
           description: >-
             Member {{ $labels.instance }}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }}.
-            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Reduce other I/O on its disk.
+            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
+            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
+            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # An fsync took over 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
@@ -91,8 +94,9 @@ groups:
           summary: etcd member backend commit latency is high.
           description: >-
             Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
-            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Reduce other I/O on its disk.
+            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
+            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
+            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # Its page, for backend commits. Compactions prolong single commits, so only those of four times the threshold are counted.
@@ -110,8 +114,9 @@ groups:
           summary: etcd member backend commit latency is very high.
           description: >-
             Member {{ $labels.instance }}: the slowest backend commits take about {{ $value | humanizeDuration }}.
-            Do now: If it is the leader and another voter's disk is several times faster, transfer leadership.
-            Move its clients to faster members, if any. Reduce other I/O on its disk.
+            Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
+            transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
+            Reduce other I/O on the disk of its node: find the process or the limit that slows it.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.

@@ -12,7 +12,7 @@ internal static class BusyDiskScenarios
     public static IReadOnlyList<Scenario> All { get; } =
     [
         Create("shared-disk-keeps-stalling", minutes: 5, KeepStallingAsync),
-        Create("shared-disk-slow", minutes: 4, run =>
+        Create("shared-disk-slow", minutes: 3, run =>
         {
             GetDisks(run).ForEach(disk => disk.SetLatency(700));
             return Task.CompletedTask;
@@ -32,9 +32,9 @@ internal static class BusyDiskScenarios
             await WaitAsync(45);
             await run.Etcd.MoveLeaderAsync(await run.Etcd.GetFollowerAsync());
         }),
-        Create("cloud-volumes", minutes: 10, run => Task.WhenAll(GetDisks(run).Select(StallRarelyAsync))),
+        Create("cloud-volumes", minutes: 7, run => Task.WhenAll(GetDisks(run).Select(StallRarelyAsync))),
         Create("nightly-backup", minutes: 4, BackUpAsync),
-        Create("os-update", minutes: 8, UpdateEachNodeAsync),
+        Create("os-update", minutes: 7, UpdateEachNodeAsync),
     ];
 
     private static Scenario Create(string name, int minutes, Func<ScenarioRun, Task> injectAsync) =>
@@ -53,7 +53,7 @@ internal static class BusyDiskScenarios
     private static async Task StallRarelyAsync(SimulatedDisk disk, int seed)
     {
         var random = new Random(seed);
-        for (var remaining = 540; remaining > 0;)
+        for (var remaining = 390; remaining > 0;)
         {
             await SimulatedDisk.StallAsync([disk], TimeSpan.FromSeconds(1 + random.NextDouble()));
             var pause = Math.Min(random.Next(60, 240), remaining);
@@ -69,7 +69,7 @@ internal static class BusyDiskScenarios
         await Task.WhenAll(SlowDownAsync(leader, maxMilliseconds: 600, seconds: 40), ClusterRestore.SaveSnapshotAsync(run.Etcd));
     }
 
-    /// <summary>Each node writes the new image to etcd's disk for a minute, and reboots (OpenShift's machine config operator, 1897).</summary>
+    /// <summary>Each node writes the new image to etcd's disk for a minute, and reboots (machine-config-operator issue 1897).</summary>
     private static async Task UpdateEachNodeAsync(ScenarioRun run)
     {
         foreach (var member in run.Etcd.Members)

@@ -38,9 +38,10 @@ if (mode == "--diagnosis")
     return await DiagnosisRecorder.RecordAsync(selected.Select(name => DiagnosisRecorder.Scenarios.Single(s => s.Name == name))) ? 0 : 1;
 }
 
-// A scenario mostly waits, but CPU contention would add faults of its own.
-var options = new ParallelOptions { MaxDegreeOfParallelism = 3 * Environment.ProcessorCount };
-var scenarios = scraped.Where(scenario => selected.Contains(scenario.Name));
+// A scenario mostly waits, but CPU contention would add faults of its own. A busy cluster needs twice the CPU of an idle one.
+var scenarios = scraped.Where(scenario => selected.Contains(scenario.Name)).ToList();
+var cost = scenarios.Exists(scenario => scenario.IsBusy) ? 2 : 1;
+var options = new ParallelOptions { MaxDegreeOfParallelism = 3 * Environment.ProcessorCount / cost };
 await Parallel.ForEachAsync(scenarios.OrderByDescending(scenario => scenario.Duration), options, async (scenario, _) =>
 {
     (await ScenarioRun.RecordAsync(scenario)).Save(scenario.Name);

@@ -14,7 +14,7 @@ internal static class Phrases
 
     public const string MoveClients = "Move clients";
 
-    public const string RuledOut = "rule out";
+    public const string RuledOut = "show no sign of";
 
     /// <summary>Writes are failing now.</summary>
     public const string HaveFailed = "have failed";

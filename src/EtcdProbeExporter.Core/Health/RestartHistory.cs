@@ -93,10 +93,13 @@ internal sealed record RestartHistory
     private static bool IsSame(double startTime, double? other) => other is { } known
         && Math.Abs(startTime - known) <= MemberMetricsSample.StartTimeToleranceSeconds;
 
+    /// <summary>One stall explains only one exit, and not the crash loop that may follow it.</summary>
+    private bool FollowsNewStall(Instant now) => now - StalledAt <= MaxTimeFromStallToExit && (Exits == 0 || StalledAt > LastExitAt);
+
     private RestartHistory AddExit(Instant now) => this with
     {
         Exits = Exits + 1,
-        ExitsAfterStalls = ExitsAfterStalls + (now - StalledAt <= MaxTimeFromStallToExit ? 1 : 0),
+        ExitsAfterStalls = ExitsAfterStalls + (FollowsNewStall(now) ? 1 : 0),
         FirstExitAt = Exits == 0 ? now : FirstExitAt,
         LastExitAt = now,
         ExitedStartTimeSeconds = StartTimeSeconds,

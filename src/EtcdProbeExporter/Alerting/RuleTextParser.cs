@@ -63,7 +63,8 @@ internal sealed partial class RuleTextParser(string ruleName, string? forKey = n
         var operands = product.Split(" * ");
         var key = operands[^1];
         var factor = operands.Length == 1 ? "1" : operands[0];
-        return FindSettingKind(key) == "duration" ? [new(RuleTextPartKind.BucketBound, $"{key},{factor},{string.Join(',', bounds)}")] : null;
+        var arguments = $"{key},{factor},{string.Join(',', bounds)}";
+        return FindSettingKind(key) == "duration" ? [new(RuleTextPartKind.BucketBound, arguments)] : null;
     }
 
     private static RuleTextPart[]? ResolveMatchers(string key, RuleTextPartKind kind) =>

@@ -30,9 +30,9 @@ internal sealed record DiskOperation(
     public bool HasFrequentStalls(MemberMetricsSummary metrics) =>
         CountStalls(InWindow(metrics)) is > 1 and var count && metrics.Window < count * PagingStallInterval;
 
-    /// <summary>Returns whether the last few seconds had a stall, and the window had an earlier one.</summary>
+    /// <summary>Returns whether the last few seconds had a stall, and the window had earlier ones. Two can be a coincidence.</summary>
     public bool HasStalledAgain(MemberMetricsSummary metrics) =>
-        CountStalls(Recent(metrics)) is > 0 and var recent && CountStalls(InWindow(metrics)) > recent;
+        CountStalls(Recent(metrics)) is > 0 and var recent && CountStalls(InWindow(metrics)) > recent + 1;
 
     /// <summary>Returns whether the p99 is above the warning threshold.</summary>
     public bool IsAboveThreshold(MemberMetricsSummary metrics) => Threshold.Evaluate(GetSlower(metrics)) is not null;

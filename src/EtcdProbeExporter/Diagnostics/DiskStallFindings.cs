@@ -54,7 +54,8 @@ internal static class DiskStallFindings
         }
 
         var counts = FormatCounts(stalling, state, metrics => (operation.CountStalls(operation.InWindow(metrics)), metrics.Window));
-        return Finding.CreatePendingNote(alert, null, $"{operation.Name} recently took over {FormatLatency(operation.StallLength)}: {counts}");
+        var text = $"{operation.Name} recently took over {FormatLatency(operation.StallLength)}: {counts}";
+        return Finding.CreatePendingNote(alert, null, text);
     }
 
     /// <summary>A check lasts a few seconds, and usually falls between two stalls. It has only etcd's totals to show them.</summary>
@@ -77,7 +78,8 @@ internal static class DiskStallFindings
             AlertsIfLasting = areFrequent,
         };
 
-        (long Count, TimeSpan Period) Measure(MemberMetricsSummary metrics) => (fsync.CountStalls(metrics.TotalWalFsync), metrics.Uptime!.Value);
+        (long Count, TimeSpan Period) Measure(MemberMetricsSummary metrics) =>
+            (fsync.CountStalls(metrics.TotalWalFsync), metrics.Uptime!.Value);
     }
 
     private static string FormatCounts(

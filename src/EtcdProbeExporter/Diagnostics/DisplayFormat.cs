@@ -86,8 +86,8 @@ internal static class DisplayFormat
         member == "default" || member == cluster ? $"Member {member}" : member;
 
     /// <summary>Joins names into an English list: <c>m1, m2 and m3</c>.</summary>
-    public static string JoinNames(IReadOnlyList<string> names) =>
-        names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
+    public static string JoinNames(IReadOnlyList<string> names, string conjunction = "and") =>
+        names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} {conjunction} {names[^1]}";
 
     /// <summary>Lists the first items, and counts the rest: <c>m1, m2 and 5 more</c>.</summary>
     public static string JoinFirst(IReadOnlyList<string> items, int count = 7) =>

@@ -143,7 +143,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     /// <summary>
     /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that
-    /// member is stopped, and moving its clients helps as long as the rest of the cluster works.
+    /// member is stopped, and moving its clients helps as long as the rest of the cluster works and has the same data.
     /// </summary>
     private static string DescribeDeniedStep(Cause cause, GateDenial denial, bool hasPeers)
     {
@@ -154,10 +154,10 @@ internal sealed record FirstStep(Cause Cause, string Text)
         }
 
         var canMoveClients = cause.Action == RemediationAction.Stop
-            && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember or GateDenial.DataAtRisk;
+            && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember;
         var reason = !hasPeers && denial == GateDenial.NoQuorum ? "Leave the member running: it is the only one." : DescribeDenial(denial);
         return $"{GetInvestigation(cause, hasPeers)} {reason}"
-            + (canMoveClients ? " If a Kubernetes API server uses only this member, set its --etcd-servers to the others." : "");
+            + (canMoveClients ? " On kubeadm, set the --etcd-servers of its API server to the other members." : "");
     }
 
     private static string GetInvestigation(Cause cause, bool hasPeers) => cause.Action switch

@@ -19,6 +19,11 @@ internal static class QuorumMessages
         var responding = view.RespondingVoterCount;
         var quorum = view.QuorumSize;
         var anyMissing = string.Join(" or ", DescribeMissingVoters(state));
+        if (voters.Count == 1)
+        {
+            return $"the only voting member is unavailable. {(responding == 1 ? "Check" : "Bring back")} {anyMissing}";
+        }
+
         if (responding >= quorum)
         {
             return $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. "

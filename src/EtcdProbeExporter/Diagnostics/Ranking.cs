@@ -62,12 +62,14 @@ internal static class Ranking
     /// </summary>
     public static bool MakesQuorumWait(Finding fault, Finding degradation, ClusterState state)
     {
-        if (fault.Cause!.IsExporterSide || !IsMissing(state.FindEndpoint(fault.Endpoint)))
+        var missingVoter = state.View.Voters?.FirstOrDefault(voter => IsMissing(voter.Endpoint) && voter.Endpoint!.Label == fault.Endpoint);
+        if (missingVoter is null || fault.Cause!.IsExporterSide)
         {
             return false;
         }
 
-        var fastVoters = state.View.Voters?.Count(v => !IsMissing(v.Endpoint) && !degradation.DegradedEndpoints.Contains(v.Endpoint?.Label));
+        var slow = degradation.DegradedEndpoints;
+        var fastVoters = state.View.Voters?.Count(voter => !IsMissing(voter.Endpoint) && !slow.Contains(voter.Endpoint?.Label));
         return state.View.FailureTolerance == 0 || fastVoters == state.View.QuorumSize - 1;
 
         static bool IsMissing(EndpointHealth? endpoint) => endpoint is { IsResponding: false } or { State: EndpointState.NoLeader };

@@ -22,7 +22,8 @@ internal sealed class Thresholds(IReadOnlyDictionary<string, double> overrides)
         field ??= new("WAL fsync", GetLatencies("EtcdWalFsyncSlow"), StallFactor: 1, m => m.WalFsync, m => m.RecentWalFsync);
 
     public DiskOperation BackendCommit =>
-        field ??= new("backend commit", GetLatencies("EtcdBackendCommitSlow"), StallFactor: 4, m => m.BackendCommit, m => m.RecentBackendCommit);
+        field ??= new(
+            "backend commit", GetLatencies("EtcdBackendCommitSlow"), StallFactor: 4, m => m.BackendCommit, m => m.RecentBackendCommit);
 
     public LatencyThreshold PeerRoundTrip => field ??= new(GetDuration("EtcdPeerNetworkSlow.ticket"), TimeSpan.MaxValue);
 

@@ -65,7 +65,7 @@ internal sealed record Fault
         Diagnostics.Causes.Cause.FromRecordedFault(
             Cause, Alert, EnumLabels.Find<EndpointState>(State), EnumLabels.Find<StallLocation>(Stall));
 
-    /// <summary>Whether <see cref="Text"/> describes an event that was over when it was found. Any other text is in the present tense.</summary>
+    /// <summary>Whether <see cref="Text"/> describes an event that was already over. Any other is in the present tense.</summary>
     internal bool IsInPastTense => Definition == ClusterCauses.RolledBack || Definition == DegradationCauses.StalledFsync;
 
     /// <summary>Whether the fault has critical severity, which means that clients are affected.</summary>

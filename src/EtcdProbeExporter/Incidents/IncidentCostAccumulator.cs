@@ -39,12 +39,17 @@ internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateT
             {
                 WritesFailed = Cost.WritesFailed + delta.Writes.Failed,
                 NotWritableSeconds = seconds is { } known ? Math.Round(known, 3) : null,
-                WriteOutages = Cost.WriteOutages + (acknowledged is not null && acknowledged != LastAcknowledgedAt ? 1 : 0),
+                WriteOutages = Cost.WriteOutages + (IsNewOutage(acknowledged) ? 1 : 0),
                 SlowestWriteSeconds = slowest > 0 ? Math.Round(slowest, 6) : null,
                 Endpoints = UpdateEndpointCosts(state, delta, isFirst),
             },
             acknowledged);
     }
+
+    /// <summary>An exporter that restarts during an outage has seen no acknowledged write, and continues the same outage.</summary>
+    private bool IsNewOutage(DateTimeOffset? acknowledged) => acknowledged is not null
+        && acknowledged != LastAcknowledgedAt
+        && (Cost.WriteOutages == 0 || acknowledged > DateTimeOffset.MinValue);
 
     private List<EndpointCost> UpdateEndpointCosts(ClusterState state, EvaluationDelta delta, bool isFirst)
     {

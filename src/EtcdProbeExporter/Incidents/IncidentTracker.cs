@@ -105,8 +105,14 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         MemberMetrics = WorstMetricsAccumulator.Update(incident, diagnosis.State),
         Thresholds = diagnosis.Thresholds.Overrides.Count > 0 ? diagnosis.Thresholds.Overrides : null,
-        WhatChanged = AddChangeSummary(incident.WhatChanged, diagnosis.Changes),
+        WhatChanged = AddChangeSummary(incident.WhatChanged, diagnosis.Changes ?? FindLateChanges(incident, diagnosis)),
     };
+
+    /// <summary>Returns the latest state of a comparison that the incident already has, although its problem is over.</summary>
+    private static ChangeSummary? FindLateChanges(Incident incident, Diagnosis diagnosis) =>
+        diagnosis.Memory.Changes?.Changes is { } changes && incident.WhatChanged?.Any(old => old.Since == changes.Since) == true
+            ? changes
+            : null;
 
     private static IReadOnlyList<ChangeSummary>? AddChangeSummary(IReadOnlyList<ChangeSummary>? recorded, ChangeSummary? current)
     {

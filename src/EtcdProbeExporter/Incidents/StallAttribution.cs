@@ -34,35 +34,63 @@ internal sealed record StallAttribution
         return this with { Stalls = Stalls.SetItems(longer) };
     }
 
-    /// <summary>Returns the incident with a fault for the stalled disks, or unchanged if they do not explain it.</summary>
+    /// <summary>Returns the incident with a fault for the stalled disks for as long as they explain it.</summary>
     public Incident Apply(Incident incident, ClusterState state)
     {
-        var outageSeconds = incident.Cost.Endpoints.Select(cost => cost.NotWritableSeconds).Append(incident.Cost.NotWritableSeconds ?? 0).Max();
-        var stalls = Stalls.Values.Where(stall => 2 * stall.Length.TotalSeconds > outageSeconds && !WasPaused(stall, incident))
-            .OrderBy(stall => stall.Name, StringComparer.Ordinal).ToList();
-        var others = incident.Faults.Where(fault => fault.Definition != DegradationCauses.StalledFsync).ToList();
-        if (stalls.Count == 0 || others.Count >= IncidentTracker.MaxFaults || IsAlreadyNamed(stalls, IncidentCause.SelectBestSupported(others)))
+        if (Stalls.IsEmpty)
         {
             return incident;
         }
 
-        return incident with { Faults = IncidentCause.Mark([CreateFault(stalls, incident, state), .. others]) };
-    }
-
-    /// <summary>A process that pauses during an fsync measures the pause. Unlike a member that waits for its disk, it does not respond.</summary>
-    private static bool WasPaused(Stall stall, Incident incident) =>
-        incident.Timeline.Any(e => e.Endpoint == stall.Endpoint && EnumLabels.Find<EndpointState>(e.After) == EndpointState.Unresponsive)
-        || incident.Faults.Any(fault => fault.Endpoint == stall.Endpoint && fault.Definition == DegradationCauses.CpuStarvation);
-
-    /// <summary>Whether the diagnosis found the same disks while they stalled, or found that they keep doing so.</summary>
-    private static bool IsAlreadyNamed(List<Stall> stalls, Fault cause)
-    {
-        if (cause.Cause == DegradationCauses.SlowFsyncs.Name)
+        var others = incident.Faults.Where(fault => fault.Definition != DegradationCauses.StalledFsync).ToList();
+        var stalls = FindExplainingStalls(incident);
+        if (stalls.Count > 0 && others.Count < IncidentTracker.MaxFaults && !IsAlreadyNamed(stalls, others))
         {
-            return cause.Until is null;
+            return incident with { Faults = IncidentCause.Mark([CreateFault(stalls, incident, state), .. others]) };
         }
 
-        return cause.Cause == EndpointCauses.DiskStalled.Name && stalls is [var only] && only.Endpoint == cause.Endpoint;
+        return others.Count == incident.Faults.Count ? incident : incident with { Faults = IncidentCause.Mark(others) };
+    }
+
+    /// <summary>Returns the overlapping stalls that cover most of the outage, or of the incident if it had no outage.</summary>
+    private List<Stall> FindExplainingStalls(Incident incident)
+    {
+        var cost = incident.Cost;
+        var outageSeconds = cost.Endpoints.Select(endpoint => endpoint.NotWritableSeconds).Append(cost.NotWritableSeconds ?? 0).Max();
+        var affectedSeconds = outageSeconds > 0 ? outageSeconds : incident.DurationSeconds;
+        var covering = Stalls.Values.Where(stall => 2 * stall.Length.TotalSeconds > affectedSeconds && !WasPaused(stall, incident))
+            .ToList();
+        var longest = covering.MaxBy(stall => stall.Length);
+        var overlapping = covering.Where(stall => (stall.EndedAt - longest!.EndedAt).Duration() < longest.Length);
+        return [.. overlapping.OrderBy(stall => stall.Name, StringComparer.Ordinal)];
+    }
+
+    /// <summary>
+    /// Whether the diagnosis found that the disks keep being very slow, or found the one disk while it hung. The latter is not enough if
+    /// the quorum seemed lost too, because the report would then link to the runbook for that first.
+    /// </summary>
+    private static bool IsAlreadyNamed(List<Stall> stalls, List<Fault> faults)
+    {
+        var cause = IncidentCause.SelectBestSupported(faults);
+        if (cause.Cause == DegradationCauses.SlowFsyncs.Name)
+        {
+            return cause.IsCritical;
+        }
+
+        var isSameDisk = cause.Cause == EndpointCauses.DiskStalled.Name && stalls is [var only] && only.Endpoint == cause.Endpoint;
+        return isSameDisk && !faults.Exists(fault => fault.Alert == AlertCatalog.QuorumLost.Name);
+    }
+
+    /// <summary>
+    /// A process that pauses during an fsync measures the pause. Unlike a member that waits for its disk, it stops responding. Only a
+    /// short pause can end before a probe shows that.
+    /// </summary>
+    private static bool WasPaused(Stall stall, Incident incident)
+    {
+        var wasUnresponsive = incident.Timeline.Any(entry =>
+            entry.Endpoint == stall.Endpoint && EnumLabels.Find<EndpointState>(entry.After) == EndpointState.Unresponsive);
+        var lackedCpu = incident.Faults.Any(f => f.Endpoint == stall.Endpoint && f.Definition == DegradationCauses.CpuStarvation);
+        return wasUnresponsive || (lackedCpu && stall.Length < LatencyLimits.LeaseEndingFsync);
     }
 
     private static Fault CreateFault(List<Stall> stalls, Incident incident, ClusterState state)

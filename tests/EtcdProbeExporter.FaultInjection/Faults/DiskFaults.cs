@@ -12,7 +12,10 @@ internal static class DiskFaults
     private static readonly TimeSpan HangDuration = TimeSpan.FromMinutes(15);
 
     private static readonly string[] DiskPages =
-        ["EtcdDiskStalled", "EtcdWalFsyncSlow", "EtcdBackendCommitSlow", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn"];
+    [
+        "EtcdDiskStalled", "EtcdWalFsyncSlow", "EtcdWalFsyncStalled", "EtcdBackendCommitSlow", "EtcdWriteErrorBudgetBurn",
+        "EtcdWriteLatencyBudgetBurn",
+    ];
 
     private static readonly FaultAlerts HangAlerts = new(["EtcdEndpointWriteStalled"], DiskPages, []);
 

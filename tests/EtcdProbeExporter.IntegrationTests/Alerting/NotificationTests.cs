@@ -97,7 +97,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
         {
             notification.Title.Should().StartWith("etcd default: ");
             notification.Text.Should().StartWith("Do now: ").And
-                .ContainAll("transfer leadership", "Move its clients", "Runbook: etcd-probe-exporter runbook Etcd");
+                .ContainAll("transfer leadership", "move the slow member's clients", "Runbook: etcd-probe-exporter runbook Etcd");
         });
     }
 

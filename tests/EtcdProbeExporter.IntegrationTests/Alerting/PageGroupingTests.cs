@@ -8,7 +8,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
 
-/// <summary>Sends every critical alert through each shipped or documented route to a receiver that deduplicates as PagerDuty does.</summary>
+/// <summary>Sends every critical alert through each shipped or documented route to a receiver that deduplicates like PagerDuty.</summary>
 public sealed class PageGroupingTests
 {
     /// <summary>The pages after which the cluster still serves requests, and has all of its data.</summary>
@@ -28,17 +28,18 @@ public sealed class PageGroupingTests
         await AssertRouteAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, file)));
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Outage_rings_again_with_the_route_from_the_installation_notes() => await AssertRouteAsync(await RunningProcess.RunAsync(
+    public async Task Outage_rings_again_with_the_route_from_the_chart_notes() => await AssertRouteAsync(await RunningProcess.RunAsync(
         KubernetesTools.Helm,
         [
             "install", "exporter", Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter"), "--dry-run=client",
             "--set=etcd.distribution=kubeadm",
         ]));
 
-    /// <summary>Each outage is in a cluster of its own, in which all lesser pages already fire. The last cluster gets all outages.</summary>
+    /// <summary>Each outage is in a cluster of its own, in which all lesser pages already fire. The last one gets them all.</summary>
     private static async Task AssertRouteAsync(string text)
     {
-        var outages = RuleFiles.Alerts.Where(rule => rule.Labels["severity"] == "critical").Select(rule => rule.Alert).Except(LesserPages).ToList();
+        var outages = RuleFiles.Alerts.Where(rule => rule.Labels["severity"] == "critical").Select(rule => rule.Alert)
+            .Except(LesserPages).ToList();
         string[] clusters = [.. outages, "all"];
         await using var inbox = await NotificationInbox.StartAsync();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfiguration(text, inbox));

@@ -22,31 +22,41 @@ internal static partial class BusyHistory
 
     private static readonly int LastCalmScrape = (int)(Recording.FaultAt / Recording.ScrapeInterval) - 1;
 
+    private static readonly TimeSpan MaxCalmLatency = TimeSpan.FromMilliseconds(16);
+
     private static readonly TimeSpan FastLatency = TimeSpan.FromMilliseconds(3);
 
     public static Recording Add(Recording recording)
     {
-        var extended = recording.Series.Select(Extend).ToList();
+        var totals = recording.Series.Where(series => series.Name.Contains("le=\"+Inf\"", StringComparison.Ordinal))
+            .ToLookup(series => (series.Target, GetHistogram(series)));
+        var extended = recording.Series.Select(series => Extend(series, SelectPace(series))).ToList();
         var fastBuckets = extended.Where(series => series.IsMember && series.Name.EndsWith("le=\"0.032\"}", StringComparison.Ordinal))
             .ToDictionary(GetHistogram);
         var loaded = extended.Select(series =>
             DiskHistogramRegex().IsMatch(series.Metric) ? AddFastOperations(series, fastBuckets[GetHistogram(series)]) : series);
         return new Recording([.. loaded]) { History = Length };
+
+        // The history is calm, so it does not repeat a slow operation that a busy recording machine caused before the fault.
+        RecordedSeries SelectPace(RecordedSeries series) =>
+            GetBound(series) >= MaxCalmLatency.TotalSeconds ? totals[(series.Target, GetHistogram(series))].First() : series;
     }
 
-    /// <summary>Until the fault, a gauge has its last calm value, and a counter rises at the rate of the last calm minute.</summary>
-    private static RecordedSeries Extend(RecordedSeries series)
+    /// <summary>Until the fault, a gauge has its last calm value, and a counter rises as the pace did in the last calm minute.</summary>
+    private static RecordedSeries Extend(RecordedSeries series, RecordedSeries pace)
     {
         var calm = Parse(series.Values[LastCalmScrape]);
         var faulty = series.Values.Skip(LastCalmScrape);
         var calmScrapes = AddedScrapes + LastCalmScrape;
         List<string> values = [.. Enumerable.Repeat(calm is null ? "_" : series.Values[LastCalmScrape], calmScrapes), .. faulty];
-        if (!CounterRegex().IsMatch(series.Metric))
+
+        // A busy recording machine makes a heartbeat late now and then.
+        if (!CounterRegex().IsMatch(series.Metric) || series.Metric.EndsWith("_failures_total", StringComparison.Ordinal))
         {
             return series with { Values = values };
         }
 
-        var step = (calm - Parse(series.Values[LastCalmScrape - 4])) / 4 ?? 0;
+        var step = (Parse(pace.Values[LastCalmScrape]) - Parse(pace.Values[LastCalmScrape - 4])) / 4 ?? 0;
         return series with { Values = AddToCounter(values, i => i <= calmScrapes ? CountIntervals(i) * step : 0) };
     }
 
@@ -70,7 +80,7 @@ internal static partial class BusyHistory
             return FastLatency.TotalSeconds;
         }
 
-        return Parse(BoundRegex().Match(series.Name).Groups[1].Value) < FastLatency.TotalSeconds ? 0 : 1;
+        return GetBound(series) < FastLatency.TotalSeconds ? 0 : 1;
     }
 
     /// <summary>Adds to a counter at each scrape. A restart of the process resets the additions too.</summary>
@@ -98,6 +108,9 @@ internal static partial class BusyHistory
     /// <summary>Returns what the series of one member's histogram have in common.</summary>
     private static string GetHistogram(RecordedSeries series) =>
         BoundRegex().Replace(series.Name, "").Replace(series.Metric, CounterRegex().Replace(series.Metric, ""), StringComparison.Ordinal);
+
+    /// <summary>Returns the upper bound of a finite bucket, or null for any other series.</summary>
+    private static double? GetBound(RecordedSeries series) => Parse(BoundRegex().Match(series.Name).Groups[1].Value);
 
     private static double? Parse(string value) => double.TryParse(value, CultureInfo.InvariantCulture, out var number) ? number : null;
 

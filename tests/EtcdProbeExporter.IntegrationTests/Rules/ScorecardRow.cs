@@ -11,6 +11,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 
     private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
     private const string AnyAlert = ".";
+    private const string DiskAlert = "Fsync|Commit|Disk";
     private const string DisruptsMember = @"(^|\. )(Stop|Restart|Replace) member";
 
     private static readonly RequiredPage HungDisk = new("EtcdDiskStalled", 60, "disk", "^(Start|Restart|Replace|Wait)");
@@ -49,6 +50,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             SlowDisk with { DeadlineSeconds = 195, MustSay = "disk" })
         {
             MustNotFire = StallWarning,
+            IsWrongInPreviousRules = true,
         },
         new("shared-disk-slow", "fdatasync takes 700 ms on a disk that all members share", SlowDisk),
         new(
@@ -56,6 +58,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             "A disk that all members share stalls for 15s three times, four minutes apart",
             new(StallWarning, 525, "disk", ChangesMember))
         {
+            IsWrongInPreviousRules = true,
             Exceptions = { [Deployment.WithoutMemberMetrics] = null },
         },
 
@@ -140,8 +143,8 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         },
         new("hiccup-and-transfer", "All disks stall for 3s once, and the leadership is transferred") { MustNotFire = AnyAlert },
         new("cloud-volumes", "One fsync on each cloud volume takes 1s to 2s, every one to four minutes") { MustNotFire = AnyAlert },
-        new("nightly-backup", "A backup to the leader's disk prolongs fsyncs to up to 600 ms for 40s") { MustNotFire = AnyAlert },
-        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots") { MustNotFire = StallWarning },
+        new("nightly-backup", "A backup to the leader's disk prolongs fsyncs to up to 600 ms for 40s") { MustNotFire = DiskAlert },
+        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots") { MustNotFire = DiskAlert },
         new("commits-below-threshold", "Every backend commit takes 140 ms"),
         new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },

@@ -54,6 +54,26 @@ public sealed class RunbookNodeTests
         (await cluster.PasteAsync(node, "apiserver_stop", Restart).SucceedsAsync()).Should().Contain("restarting the kubelet");
     }
 
+    [NodeFact(Requirements.Kubernetes)]
+    public async Task API_server_is_moved_to_other_members_and_back_without_any_other_change()
+    {
+        const string Manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+        const string PrintState = $"ls /etc/kubernetes /etc/kubernetes/manifests; stat -c %a {Manifest}; cat {Manifest}";
+        const string Local = "https://127.0.0.1:2379";
+        const string Others = "https://10.0.0.2:2379,https://10.0.0.3:2379";
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Kubeadm]);
+        var node = cluster.Nodes[0];
+        var before = await node.RunAsync(PrintState);
+        before.Should().Contain($"--etcd-servers={Local}\n");
+
+        await cluster.PasteAsync(node, MoveApiServer).StopsAsync("STOP: set FAST_MEMBERS");
+        await cluster.PasteAsync(node, $"FAST_MEMBERS={Others}", MoveApiServer).SucceedsAsync();
+        (await node.RunAsync(PrintState)).Should().Be(before.Replace(Local, Others, StringComparison.Ordinal));
+
+        await cluster.PasteAsync(node, $"FAST_MEMBERS={Local}", MoveApiServer).SucceedsAsync();
+        (await node.RunAsync(PrintState)).Should().Be(before);
+    }
+
     [NodeFact]
     public async Task Member_that_answers_at_the_URL_of_another_is_not_taken_for_it()
     {

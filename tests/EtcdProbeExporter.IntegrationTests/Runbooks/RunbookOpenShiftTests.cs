@@ -27,6 +27,7 @@ public sealed class RunbookOpenShiftTests
     [
         Connect, LogIn, NameMember, ShowSizes, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
         NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction, InspectSnapshot, ShowRevisions, CompareOldData,
+        CheckApiServer,
     ];
 
     [NodeFact]

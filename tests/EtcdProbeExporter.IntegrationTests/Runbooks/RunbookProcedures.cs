@@ -23,6 +23,10 @@ internal static class RunbookProcedures
 
     public static string ExporterFunction => Find("Platforms", "crictl exec");
 
+    public static string MoveApiServer => Find("Platforms", "FAST_MEMBERS");
+
+    public static string CheckApiServer => Find("Platforms", "/readyz");
+
     public static string Restart => Find("Platforms", "is serving");
 
     public static string NameMember => Find("MemberWillNotStart", "export MEMBER");

@@ -62,7 +62,7 @@ internal sealed class RunbookShell : IDisposable
 
         // https://www.talos.dev/latest/reference/cli/
         ["talosctl"] = @"etcd remove-member|-n \S+ (logs (etcd|-k \w+)|containers -k|etcd (status|alarm list|snapshot \S+)"
-            + @"|shutdown --force|reboot|get volumestatus ETCD"
+            + @"|etcd forfeit-leadership|shutdown --force|reboot|get volumestatus ETCD"
             + @"|bootstrap --recover-from=\S+|reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL)",
     };
 

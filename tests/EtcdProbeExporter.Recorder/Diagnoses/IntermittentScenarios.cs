@@ -41,7 +41,12 @@ internal static class IntermittentScenarios
             },
         },
         Repeat("rare-long-fsyncs-of-a-single-member", 42, StallOneFsyncAsync) with { Members = 1, Cost = 2 },
-        Repeat("shared-disk-keeps-stalling", 20, run => StallScenarios.StallAsync(run.Members, seconds: 2.5)) with { Seconds = 150 },
+        Repeat("shared-disk-keeps-stalling", 20, run => StallScenarios.StallAsync(run.Members, seconds: 2.5)) with
+        {
+            Seconds = 150,
+            LeadSeconds = 45,
+            Cost = 4,
+        },
         Repeat("leader-links-filled-by-other-traffic", 36, FillLinksAsync) with { Seconds = 150, Fault = WithNamespaces },
         Repeat("peer-link-flaps-without-pre-vote", 8, InterruptPeerLinkAsync) with
         {

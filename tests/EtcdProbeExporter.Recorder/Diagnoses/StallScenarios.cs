@@ -17,12 +17,12 @@ internal static class StallScenarios
 
     public static IReadOnlyList<DiagnosisScenario> All { get; } =
     [
-        new("member-exits-after-stalls", 260, ExitAfterStallsAsync) { Members = 1, Cost = 1 },
+        new("member-exits-after-stalls", 260, ExitAfterStallsAsync) { Members = 1, Cost = 1, HasLoad = false },
         .. from seconds in (int[])[12, 25, 40]
            from scenario in (DiagnosisScenario[])
            [
                Create($"leader-disk-stalls-for-{seconds}s", seconds, run => StallAsync([run.Members[0]], seconds)),
-               Create($"all-disks-stall-for-{seconds}s", seconds, run => StallAsync(run.Members, seconds)),
+               Create($"all-disks-stall-for-{seconds}s", seconds, run => StallAsync(run.Members, seconds)) with { HasLoad = seconds == 25 },
                Create($"only-disk-stalls-for-{seconds}s", seconds, run => StallAsync(run.Members, seconds)) with { Members = 1, Cost = 1 },
            ]
            select scenario,
@@ -42,7 +42,7 @@ internal static class StallScenarios
             await outageAsync(run);
             run.Mark(InputRecording.End);
         })
-        { LeadSeconds = 40 };
+        { HasLoad = false, Cost = 4 };
 
     /// <summary>k3s on an SD card loses its own leader election, and exits with its embedded etcd (k3s issue 2853).</summary>
     private static async Task ExitAfterStallsAsync(DiagnosisRun run)

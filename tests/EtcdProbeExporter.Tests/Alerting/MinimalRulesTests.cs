@@ -40,6 +40,18 @@ public sealed class MinimalRulesTests
         rule.Annotations["runbook_url"].Should().Be($"etcd-probe-exporter runbook {rule.Alert}");
     });
 
+    [Theory]
+    [InlineData("EtcdWalFsyncSlow")]
+    [InlineData("EtcdBackendCommitSlow")]
+    public void Slow_disk_has_the_step_of_the_full_set(string alert)
+    {
+        var step = Minimal.Where(rule => rule.Alert == alert).Select(rule => rule.Annotations["description"].Split(" Do now: ")[1])
+            .Distinct().Should().ContainSingle().Which;
+
+        RuleFiles.Alerts.Where(rule => rule.Alert == alert).Should().HaveCount(2)
+            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Contain(step));
+    }
+
     /// <summary>Returns the numbers that an expression compares with, such as "0.5".</summary>
     private static HashSet<string> GetThresholds(RuleFiles.Rule rule) =>
         [.. Regex.Matches(rule.Expression, @"(?<=\s[<>=]=? )[\d.]+").Select(number => number.Value)];

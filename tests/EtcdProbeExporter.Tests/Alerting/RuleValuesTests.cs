@@ -29,7 +29,7 @@ public sealed class RuleValuesTests
     [InlineData("--set cluster_labels=etcd_cluster,env", "max by (etcd_cluster, env) (etcd_probe_cluster_term_spread)")]
     [InlineData("--set EtcdWalFsyncSlow.page=256ms", "wal_fsync_duration_seconds_bucket{le=\"0.256\"}")]
     [InlineData("--set EtcdWalFsyncSlow.page=600ms", "wal_fsync_duration_seconds_bucket{le=\"1.024\"}")]
-    [InlineData("--set election_timeout=50s", "wal_fsync_duration_seconds_bucket{le=\"8.192\"}")]
+    [InlineData("--set election_timeout=50s", "wal_fsync_duration_seconds_bucket{le=\"8.192\"}[2m]")]
     [InlineData("--set cluster_labels=etcd_cluster,env", "diagnosis:info{etcd_cluster=%q,env=%q} > 0)\" $labels.etcd_cluster $labels.env |")]
     [InlineData("--set labels.team=platform", "severity: critical\n      team: platform\n")]
     [InlineData("--set labels.shift=24/7", "severity: none\n      shift: \"24/7\"\n")]

@@ -24,7 +24,7 @@ public sealed class RunbookCommandTests
     }
 
     [Theory]
-    [InlineData("EtcdWalFsyncSlow --endpoint 10.1.0.2:2379", "Reduce the load on member 10.1.0.2:2379. If it is the leader")]
+    [InlineData("EtcdWalFsyncSlow --endpoint 10.1.0.2:2379", "Do now\n  If member 10.1.0.2:2379 is the leader")]
     [InlineData("EtcdEndpointDown", "Do now\n  Run etcd-probe-exporter check or open the status page.")]
     public async Task Default_step_is_printed_only_if_it_applies_to_every_cause(string arguments, string expected) =>
         (await CliRun.RunAsync("runbook " + arguments)).Output.Should().Contain(expected);

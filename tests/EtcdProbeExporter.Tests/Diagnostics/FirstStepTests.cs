@@ -20,7 +20,7 @@ public sealed class FirstStepTests
         var finding = DiagnosisSequence.Sustain(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
 
         finding.Step.Should().BeEquivalentTo(new { Action = RemediationAction.Stop, Target = RemediationTarget.Member, Member = "m1" });
-        finding.StepText.Should().Mention("member m1", "node m1", "WAL", "API server", "load balancer");
+        finding.StepText.Should().Mention("member m1", "node m1", "WAL", "--etcd-servers", "API server");
         finding.GetRunbookUrl(new Uri("http://e/")).Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Reports;
@@ -42,6 +43,17 @@ public sealed class RestartHistoryTests
         finding.IsFault.Should().BeFalse();
     }
 
+    /// <summary>An s is ten healthy seconds in which an fsync of six seconds returned.</summary>
+    [Theory]
+    [InlineData("1sd2sd3sd4", true)]
+    [InlineData("1d2sd3sd4", true)]
+    [InlineData("1sd2", false)]
+    [InlineData("1d2d3d4", false)]
+    [InlineData("1sd2d3d4", false)]
+    [InlineData("1s1111111111d2d3d4", false)]
+    public void Exits_follow_disk_stalls_only_if_most_come_soon_after_one(string states, bool followStalls) =>
+        Simulate(states).FollowDiskStalls.Should().Be(followStalls);
+
     [Fact]
     public void Members_behind_a_gateway_are_not_counted_as_restarts() => Simulate("1234", EndpointKind.Gateway).Exits.Should().Be(0);
 
@@ -55,6 +67,10 @@ public sealed class RestartHistoryTests
             {
                 'd' => (EndpointState.Unreachable, down),
                 'u' => (EndpointState.Unresponsive, TestClusters.CreateEndpoint(1, null)),
+                's' => (EndpointState.Healthy, TestClusters.CreateEndpoint(1, null) with
+                {
+                    Metrics = new MemberMetricsSummary { LongestFsync = new LongFsync(Seconds(6), At(i * 10)) },
+                }),
                 '?' => (EndpointState.Unknown, down),
                 var process => (EndpointState.Healthy,
                     TestClusters.CreateEndpoint(1, null) with { Process = new ProcessSample { StartTimeSeconds = process * 10 } }),

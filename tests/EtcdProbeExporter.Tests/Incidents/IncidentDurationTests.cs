@@ -39,6 +39,21 @@ public sealed class IncidentDurationTests
     }
 
     [Fact]
+    public void Second_outage_of_an_incident_is_not_presented_as_the_continuation_of_the_first()
+    {
+        _recorder.Record(TestClusters.Healthy(), 3);
+        _recorder.ReportPut(0.01);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        _recorder.LatestIncident.Sentence.Should().Contain(Phrases.OnAllEndpoints).And.NotContain("in total");
+
+        _recorder.ReportPut(0.01);
+        _recorder.Record(TestClusters.Healthy(), 3);
+        _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 5);
+
+        _recorder.LatestIncident.Sentence.Should().Mention(Phrases.OnAllEndpoints, "2 times", "in total");
+    }
+
+    [Fact]
     public void Fault_that_predates_the_exporter_has_a_lower_bound_as_its_duration()
     {
         _recorder.Record(TestClusters.HungLeader(), 10);

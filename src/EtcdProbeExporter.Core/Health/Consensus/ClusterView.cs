@@ -206,8 +206,8 @@ internal sealed record ClusterView
             ?? endpoints.FirstOrDefault(e => e.LastMemberId == agreed.Leader)?.Label;
         return new LeaderClaim(agreed.Leader, GetMemberName(list, agreed.Leader), endpoint ?? "", agreed.Term);
 
-        bool IsLeadersOwnEndpoint(EndpointHealth candidate) =>
-            candidate is { State: not EndpointState.Foreign, Probes.Status.ClaimsLeadership: true } && candidate.LastMemberId == agreed.Leader;
+        bool IsLeadersOwnEndpoint(EndpointHealth candidate) => candidate.LastMemberId == agreed.Leader
+            && candidate is { State: not EndpointState.Foreign, Probes.Status.ClaimsLeadership: true };
     }
 
     /// <summary>Returns false if the members rule out a leader, or null if there may be one that they do not identify.</summary>

@@ -274,7 +274,7 @@ groups:
         first_steps:
           entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
           log: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors."
-          disk_hangs: "Stop member {member} on node {node}: its WAL is blocked, likely by the disk. If a Kubernetes API server uses only this member, also set its --etcd-servers to the others."
+          disk_hangs: "Stop member {member} on node {node}: its WAL is blocked, likely by the disk. On kubeadm, also set the --etcd-servers of its API server to the other members."
           applies_nothing, apply: "Cause not determined. Read the log output of member {member}, and check the CPU and disk of node {node}. Do not restart it: a large delete or compaction would start over."
           backend_hangs, backend, database, disk: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for a defragmentation, snapshot or large request."
           nothing_applied, cluster: "Wait, and do not restart any member: all are likely applying a large delete or compaction, which would start over. If it lasts, check the leader's log output, CPU and disk."

@@ -35,7 +35,7 @@ groups:
         ## SlowDiskStep has the same three parts, and answers the two conditions from the members' metrics.
         first_steps: &slow_disk_steps
           otherwise: "If member {member} is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of node {node}: find the process or the limit that slows it."
-      ## The range is a literal [1m30s], because it must not grow with scrape_interval.
+      ## The ranges [1m30s] here and [1m15s] for commits are literals, because they must not grow with scrape_interval.
       # Pages if a member's disk is slow, and is still so after the "for" duration.
       # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
       # exceeds the next bucket bound. A stalled disk completes few fsyncs, so the p99 of a busy member misses them.

@@ -25,7 +25,12 @@ internal static partial class DegradationCauses
     public static readonly Cause SlowCommits = SlowFsyncs with { Alert = AlertCatalog.BackendCommitSlowTicket };
 
     /// <summary>One fsync that covers an outage. No search finds it, because it is measured only when that outage is over.</summary>
-    public static readonly Cause StalledFsync = SlowFsyncs with { Alert = AlertCatalog.WalFsyncStalledTicket };
+    public static readonly Cause StalledFsync = SlowFsyncs with
+    {
+        Alert = AlertCatalog.WalFsyncStalledTicket,
+        Action = RemediationAction.Investigate,
+        Target = RemediationTarget.None,
+    };
 
     private static IEnumerable<DegradationEvidence> FindSlowFsyncs(ClusterWindow window) =>
         FindSlowDisks(window, SlowFsyncs, window.Thresholds.WalFsync, _ => true);

@@ -27,23 +27,24 @@ internal static partial class DegradationCauses
         // An election or a missed sample does not change the step.
         var previous = window.PreviousDiskStep;
         var estimate = WriteEstimate.Create(window, member => MeasureDisk(member, suspect, window));
-        if (estimate is null || window.Leader is not { } leader || !estimate.DiskDelays.ContainsKey(leader))
+        if (estimate is null || window.Leader is not { } leader || !estimate.Disks.ContainsKey(leader))
         {
             return previous;
         }
 
-        var slow = estimate.DiskDelays.Where(voter => voter.Value >= fsync.Threshold.Warning).ToDictionary();
-        var slowestTwo = slow.Values.OrderDescending().Take(2).ToList();
-        var areSlowTogether = slowestTwo is [var first, var second] && !Exceeds(first, second, ReliefFactor, previous?.AreSlowTogether == false);
-        if (slow.TryGetValue(leader, out var leaderDelay) && MayBeBusy(leader, leaderDelay, window))
+        var slow = estimate.Disks.Where(voter => voter.Value.Delay >= fsync.Threshold.Warning).ToDictionary();
+        var slowestTwo = slow.Values.Select(disk => disk.Delay).OrderDescending().Take(2).ToList();
+        var areSlowTogether = slowestTwo is [var first, var second]
+            && !Exceeds(first, second, ReliefFactor, heldBefore: previous?.AreSlowTogether == false);
+        if (slow.TryGetValue(leader, out var leaderDisk) && MayBeBusy(leader, leaderDisk.Delay, window))
         {
             return new SlowDiskStep { AreSlowTogether = areSlowTogether };
         }
 
         var successor = slow.ContainsKey(leader) ? SelectSuccessor(leader, estimate, window) : null;
-        var clientTimes = estimate.DiskDelays.Keys.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));
+        var times = estimate.Disks.Keys.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));
         var toLeave = slow.Keys.Where(member =>
-            Exceeds(clientTimes[member], clientTimes.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true));
+            Exceeds(times[member], times.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true));
         return new SlowDiskStep
         {
             Leader = leader.Label,
@@ -56,8 +57,9 @@ internal static partial class DegradationCauses
     private static MemberWindow? SelectSuccessor(MemberWindow leader, WriteEstimate estimate, ClusterWindow window)
     {
         var advised = window.FindMember(window.PreviousDiskStep?.Successor);
-        var helpful = estimate.DiskDelays.Keys
+        var helpful = estimate.Disks.Keys
             .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !WaitsForCpu(voter, window))
+            .Where(voter => !voter.Metrics.HasLongFsync || leader.Metrics.HasLongFsync) // A leader's stall causes an election.
             .Where(voter => Exceeds(estimate.GetCommitTime(leader), estimate.GetCommitTime(voter), ReliefFactor, voter == advised))
             .ToDictionary(voter => voter, voter => estimate.GetClientTime(voter, leader: voter));
 
@@ -68,28 +70,30 @@ internal static partial class DegradationCauses
             .FirstOrDefault();
     }
 
-    /// <summary>What held in the previous evaluation needs only half the margin, so that the step does not change with each sample.</summary>
+    /// <summary>What held before needs only half the margin, so that the step does not change with each sample.</summary>
     private static bool Exceeds(TimeSpan value, TimeSpan other, double factor, bool heldBefore) =>
         value >= (heldBefore ? (1 + factor) / 2 : factor) * other;
 
     /// <summary>
-    /// Returns the latency of one fdatasync, of which a backend commit makes two. The mean is the steadier figure, but hides the stalls of
-    /// a disk that is fast on average. The suspect decides which one is used for all members.
+    /// The mean is the steadier figure, but hides the stalls of a disk that is usually fast. The suspect decides which one is used for all
+    /// members.
     /// </summary>
-    private static TimeSpan? MeasureDisk(MemberWindow member, MemberWindow suspect, ClusterWindow window)
+    private static WriteEstimate.Disk? MeasureDisk(MemberWindow member, MemberWindow suspect, ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
         var commit = window.Thresholds.BackendCommit;
-        var usesMean = fsync.IsSlowOnAverage(suspect.Metrics) || commit.IsSlowOnAverage(suspect.Metrics);
+        var onlyStalls = suspect.Metrics.HasLongFsync && suspect.Metrics.WalFsync!.Usual < fsync.Threshold.Warning;
+        var usesMean = !onlyStalls && (fsync.IsSlowOnAverage(suspect.Metrics) || commit.IsSlowOnAverage(suspect.Metrics));
 
-        // A commit also waits for the requests that use the backend, such as large lists.
+        // A commit makes two fsyncs. On a busy member, it also waits for the requests that use the backend, such as large lists.
         var isBusy = FindGrowth(member, window).Exists(change => change.Signal == Signals.Cpu);
-        return Measure(fsync)?.AtLeast(isBusy ? TimeSpan.Zero : Measure(commit) / 2 ?? TimeSpan.Zero);
+        var backendFsync = isBusy ? null : Measure(commit) / 2;
+        return Measure(fsync) is { } walFsync ? new WriteEstimate.Disk(walFsync, walFsync.AtLeast(backendFsync ?? TimeSpan.Zero)) : null;
 
         TimeSpan? Measure(DiskOperation operation) => usesMean ? operation.GetMean(member.Metrics) : operation.GetLongest(member.Metrics);
     }
 
-    /// <summary>Waiting for CPU prolongs fsyncs too. They point to the disk only if they take far longer than work that needs none.</summary>
+    /// <summary>Waiting for CPU prolongs fsyncs too. They point to the disk only if they take far longer than other work.</summary>
     private static bool MayBeBusy(MemberWindow leader, TimeSpan diskDelay, ClusterWindow window)
     {
         var metrics = leader.Metrics;

@@ -50,13 +50,14 @@ internal static partial class DegradationCauses
             (members.All(HasUsualRequests), "a surge in client requests"),
             (members.All(member => member.Metrics.LeaderChanges == 0), "elections"));
         var nodes = suspect == window.Leader ? "node {node}" : "node {node} and of the leader";
+        var absent = ruledOut.Count > 0 ? $"the members' metrics show no sign of {JoinNames(ruledOut, "or")}" : "";
         return finding with
         {
             NotRuledOut = Select(
                 (!areDisksFast && finding.Cause == EndpointCauses.Slow, $"the disk of {nodes}"),
                 (true, $"the CPU load and memory of {nodes}"), // A member at its CPU limit can still serve its metrics quickly.
                 (window.State.View.MemberList is not [_], "the peer network (port 2380)")),
-            Evidence = JoinEvidence(finding.Evidence, ruledOut.Count > 0 ? $"the members' metrics show no sign of {JoinNames(ruledOut)}" : ""),
+            Evidence = JoinEvidence(finding.Evidence, absent),
         };
 
         // Any rise that the list of changes would show counts, although a finding about load needs a larger one.

@@ -15,6 +15,8 @@ internal sealed record SlowDiskStep
         "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
         + "Only some of its fsyncs are slow, which a process that pauses also reports.";
 
+    private const string CheckSharedStorage = "check the host, the datastore or the volumes' limits.";
+
     /// <summary>The endpoint of the leader for which the moves were estimated, or null if none was.</summary>
     public string? Leader { get; init; }
 
@@ -76,8 +78,8 @@ internal sealed record SlowDiskStep
         {
             (false, null) => $"Reduce other I/O on the disk of {owner}: find the process or the limit that slows it.",
             (false, { } work) => $"{work.Check} Check the disk of {owner} for a throughput limit and other I/O.",
-            (true, null) => "Reduce other I/O on the storage that the slow disks likely share: check the host, the datastore or the volumes' limits.",
-            (true, { } work) => $"{work.Check} Several disks are slow together, so check the host, the datastore or the volumes' limits.",
+            (true, null) => $"Reduce other I/O on the storage that the slow disks likely share: {CheckSharedStorage}",
+            (true, { } work) => $"{work.Check} Several disks are slow together, so {CheckSharedStorage}",
         };
     }
 }

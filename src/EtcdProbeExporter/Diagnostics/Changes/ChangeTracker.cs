@@ -62,7 +62,7 @@ internal sealed record ChangeTracker(Baseline Baseline, Thresholds Thresholds)
         var now = state.Probes.TakenAt;
         if (problem is null or { Cause: { IsExporterSide: true, Symptom: SymptomKind.None } })
         {
-            return tracker?.Pause(now);
+            return tracker?.Pause(state);
         }
 
         // A degradation that has long been harmless has a new onset when it begins to affect clients.
@@ -87,7 +87,18 @@ internal sealed record ChangeTracker(Baseline Baseline, Thresholds Thresholds)
     }
 
     /// <summary>Returns the tracker to keep while there is no problem, or null once its baseline is too old.</summary>
-    private ChangeTracker? Pause(Instant now) => now - LastSeen.Values.Max() <= Retention ? this with { IsPaused = true } : null;
+    private ChangeTracker? Pause(ClusterState state)
+    {
+        if (state.Probes.TakenAt - LastSeen.Values.Max() > Retention)
+        {
+            return null;
+        }
+
+        return (HasNewStall(state) ? Compare(state) : this) with { IsPaused = true };
+    }
+
+    /// <summary>etcd counts a stalled fsync only when it returns, which can be after the problem that it caused.</summary>
+    private bool HasNewStall(ClusterState state) => state.Members.Any(member => member.Probes.Metrics?.LongestFsync?.SampledAt > SampledAt);
 
     /// <summary>Returns whether a counted event last occurred before this problem, such as messages dropped during a restart.</summary>
     private bool EndedEarlier(Signal signal, SignalHistory history) =>

@@ -84,7 +84,10 @@ public sealed class CauseDefinitionTests
                 RemediationAction.ReclaimSpace => "Free",
                 var other => other.ToString(),
             };
-            definition.StepTemplate.Should().StartWith(verb, definition.Name);
+
+            // The step for a slow disk begins with the moves that relieve clients sooner, and their conditions.
+            var step = Regex.Replace(definition.StepTemplate, @"^(If [^.]*\. )+", "");
+            step.Should().StartWith(verb, definition.Name);
         }
     });
 

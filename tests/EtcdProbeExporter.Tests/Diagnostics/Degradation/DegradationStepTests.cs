@@ -18,7 +18,11 @@ public sealed class DegradationStepTests
 
     [Fact]
     public void Leader_with_a_slow_disk_hands_over_to_a_member_with_a_fast_one() =>
-        GetStep(SlowDisk, SlowDisk, Healthy).Should().Mention(Phrases.TransferLeadership, "m3", "m1");
+        GetStep(SlowDisk, Healthy, Healthy).Should().Mention(Phrases.TransferLeadership, "m2", "m1");
+
+    [Fact]
+    public void Two_slow_disks_of_three_get_no_transfer_because_a_quorum_includes_one() =>
+        GetStep(SlowDisk, SlowDisk, Healthy).Should().Mention(Phrases.MoveClients, "m1 and m2").And.NotContain("leader");
 
     [Fact]
     public void Follower_with_a_slow_disk_needs_no_leadership_transfer() =>
@@ -26,14 +30,14 @@ public sealed class DegradationStepTests
 
     [Fact]
     public void Leadership_is_not_transferred_if_every_disk_is_slow() =>
-        GetStep(SlowDisk, SlowDisk, SlowDisk).Should().Mention("I/O", "node m1").And.NotContain("leader");
+        GetStep(SlowDisk, SlowDisk, SlowDisk).Should().Mention("I/O", "share", "host").And.NotContainAny("leader", "clients");
 
     [Fact]
     public void Leadership_transfer_is_left_to_the_reader_if_the_other_disks_are_unknown()
     {
         var unknown = Healthy with { Metrics = new MemberMetricsSummary() };
 
-        GetStep(SlowDisk, unknown, unknown).Should().Mention("If", "faster disk", "leadership", "m1")
+        GetStep(SlowDisk, unknown, unknown).Should().Mention("If", "m1", "majority", "faster disks", "leadership")
             .And.NotContain(Phrases.TransferLeadership);
     }
 
@@ -69,13 +73,13 @@ public sealed class DegradationStepTests
     }
 
     [Fact]
-    public void Step_omits_a_resource_that_the_finding_rules_out()
+    public void Step_omits_fast_disks_but_keeps_the_CPU_whose_limit_the_metrics_do_not_show()
     {
         var diagnosis = _cluster.Run(30, new(2, 2), new(2, 2), new(2, 2))[^1];
 
         diagnosis.MostUrgent!.Evidence.Should().Mention(Phrases.RuledOut, "disks", "CPU");
-        diagnosis.FirstStep!.Text.Should().Mention(Phrases.CauseNotDetermined, "log output", "m1", "peer network")
-            .And.NotContainAny("disk", "CPU");
+        diagnosis.FirstStep!.Text.Should().Mention(Phrases.CauseNotDetermined, "log output", "m1", "CPU", "peer network")
+            .And.NotContain("disk");
     }
 
     [Fact]

@@ -13,18 +13,20 @@ using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
 
 /// <summary>
-/// Diagnoses three members once per probe interval, at the default settings, and tracks their incident. m1 is the leader. The cluster
-/// starts after a healthy minute.
+/// Diagnoses up to five members once per probe interval, at the default settings, and tracks their incident. m1 is the leader. The
+/// cluster starts after a healthy minute.
 /// </summary>
 internal sealed class SimulatedCluster
 {
+    private const int MaxMembers = 5;
+
     private static readonly TimeSpan Interval = Seconds(5);
 
-    private readonly List<ProbeResult>[] _results = [[], [], []];
+    private readonly List<ProbeResult>[] _results = [.. Enumerable.Range(0, MaxMembers).Select(_ => new List<ProbeResult>())];
     private readonly List<Instant> _elections = [];
-    private readonly (EndpointState State, Instant Since)[] _states = new (EndpointState, Instant)[3];
-    private readonly OutageHistory[] _outages = [OutageHistory.None, OutageHistory.None, OutageHistory.None];
-    private readonly SignalHistory[] _signals = [SignalHistory.Empty, SignalHistory.Empty, SignalHistory.Empty];
+    private readonly (EndpointState State, Instant Since)[] _states = new (EndpointState, Instant)[MaxMembers];
+    private readonly OutageHistory[] _outages = [.. Enumerable.Repeat(OutageHistory.None, MaxMembers)];
+    private readonly SignalHistory[] _signals = [.. Enumerable.Repeat(SignalHistory.Empty, MaxMembers)];
     private DiagnosisMemory _memory = DiagnosisMemory.None;
     private IncidentTracker _tracker = new(10 * Interval);
     private Instant _now = At(1000);
@@ -70,7 +72,7 @@ internal sealed class SimulatedCluster
     {
         _now += Interval;
         _elections.AddRange(HoldsElections ? [_now] : []);
-        var endpoints = members.Select(Probe).ToList();
+        var endpoints = members.Select((member, index) => Probe(member, index, members.Length)).ToList();
         var snapshot = TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Probes)]) with
         {
             TakenAt = _now,
@@ -88,10 +90,10 @@ internal sealed class SimulatedCluster
         return diagnosis;
     }
 
-    private EndpointHealth Probe(SimulatedMember member, int index)
+    private EndpointHealth Probe(SimulatedMember member, int index, int memberCount)
     {
         var isDown = member.State == EndpointState.Unreachable;
-        var probes = TestClusters.CreateEndpoint(index + 1, isDown ? null : TestMembers.Status((ulong)index + 1, Leader));
+        var probes = TestClusters.CreateEndpoint(index + 1, isDown ? null : TestMembers.Status((ulong)index + 1, Leader), memberCount);
         var operations = probes.Operations.Select(operation =>
         {
             var result = member.Probe(operation.Operation, _now);

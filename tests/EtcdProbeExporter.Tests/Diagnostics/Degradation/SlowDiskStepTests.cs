@@ -1,5 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
@@ -15,9 +17,10 @@ public sealed class SlowDiskStepTests
     [InlineData(0.4, 0.04, 0.04, "Transfer leadership to m2 *Move clients *member m1 *node m1: find the process*")]
     [InlineData(0.4, 0.045, 0.04, "Transfer leadership to m2 *")]
     [InlineData(0.4, 0.1, 0.001, "Transfer leadership to m3 *")]
-    [InlineData(0.4, 2, 0.001, "Transfer leadership to m3 *Move clients *member m2 *")]
+    [InlineData(0.4, 2, 0.001, "Move clients *members m1 and m2 *node m2: find the process*")]
+    [InlineData(0.8, 0.8, 0.001, "Move clients *members m1 and m2 *likely share*")]
     [InlineData(0.04, 0.4, 0.04, "Move clients *member m2 *node m2: find the process*")]
-    [InlineData(0.4, 0.2, 0.2, "Reduce other I/O *member m1 on node m1*")]
+    [InlineData(0.4, 0.2, 0.2, "Reduce other I/O *likely share*")]
     [InlineData(0.04, 0.02, 0.02, "Reduce other I/O *")]
     public void Step_moves_work_only_to_a_much_faster_disk(double leader, double second, double third, string step)
     {
@@ -32,6 +35,57 @@ public sealed class SlowDiskStepTests
     [InlineData(0.002, 0.8, "Move clients *member m2 *find the process*")]
     public void Slow_commits_get_the_same_order(double leader, double follower, string step) =>
         GetStep(Commits(leader), Commits(follower), Commits(0.002)).Should().Match(step);
+
+    [Theory]
+    [InlineData(2, "Transfer leadership to m3 *Move clients *members m1 and m2 *")]
+    [InlineData(3, "Move clients *members m1, m2 and m3 *")]
+    public void Five_members_get_a_transfer_only_if_three_are_fast(int slowMembers, string step)
+    {
+        var members = Enumerable.Range(0, 5).Select(i => i < slowMembers ? Fsyncs(0.8) : Healthy);
+
+        CreateFiveMembers().Run(60, [.. members])[^1].FirstStep!.Text.Should().Match(step);
+    }
+
+    [Theory]
+    [InlineData(0.001, true)]
+    [InlineData(0.3, false)]
+    public void Transfer_must_also_make_up_for_the_round_trip_to_a_quorum(double roundTrip, bool transfers)
+    {
+        var cluster = new SimulatedCluster(Distant(Healthy), Distant(Healthy), Distant(Healthy));
+
+        var step = cluster.Run(60, Distant(Fsyncs(0.6)), Distant(Healthy), Distant(Healthy))[^1].FirstStep!.Text;
+
+        step.Contains(Phrases.TransferLeadership, StringComparison.Ordinal).Should().Be(transfers);
+        step.Should().Contain("Reduce other I/O");
+
+        SimulatedMember Distant(SimulatedMember member) => member with
+        {
+            Metrics = member.Metrics with
+            {
+                PeerRoundTrips = [.. Enumerable.Range(1, 3).Select(id => new PeerRoundTrip((ulong)id, Peer((roundTrip, 4)), false))],
+            },
+        };
+    }
+
+    [Theory]
+    [InlineData(3, 1)]
+    [InlineData(5, 2)]
+    public void Page_says_to_start_the_member_without_which_the_quorum_needs_a_slow_disk(int size, int slowMembers)
+    {
+        var cluster = size == 5 ? CreateFiveMembers() : _cluster;
+        var members = Enumerable.Range(0, size - 1).Select(i => i < slowMembers ? Fsyncs(0.8) : Healthy).Append(Down);
+
+        var diagnosis = cluster.Run(90, [.. members])[^1];
+
+        diagnosis.FirstStep!.Text.Should().StartWith($"Start member m{size}");
+        AlertDiagnosis.Create(diagnosis)!.FirstStep.Should().Be(diagnosis.FirstStep.Text);
+        ExplainedAlerts.Find(diagnosis).Should().Contain(("EtcdWalFsyncSlow", "m1"));
+    }
+
+    [Fact]
+    public void Member_that_is_down_does_not_delay_the_transfer_if_a_fast_quorum_remains() =>
+        CreateFiveMembers().Run(90, Fsyncs(0.8), Healthy, Healthy, Healthy, Down)[^1].FirstStep!.Text
+            .Should().StartWith("Transfer leadership to m2 ");
 
     [Fact]
     public void Relief_precedes_the_search_for_a_client_that_writes_more() =>
@@ -48,6 +102,31 @@ public sealed class SlowDiskStepTests
         var starved = Healthy with { Metrics = Healthy.Metrics with { MeanGcPause = Seconds(0.08) } };
 
         GetStep(Fsyncs(0.8), starved, Healthy).Should().StartWith("Transfer leadership to m3 ");
+    }
+
+    [Fact]
+    public void Voter_whose_disk_stalls_does_not_take_over()
+    {
+        var stalling = Healthy with { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 10_000), (2, 1)) } };
+
+        GetStep(Fsyncs(0.1), stalling, Healthy).Should().StartWith("Transfer leadership to m3 ");
+    }
+
+    [Fact]
+    public void Voter_that_only_the_exporter_cannot_use_leaves_the_transfer_to_the_reader()
+    {
+        var rejecting = Healthy with { State = EndpointState.TlsError, Metrics = new MemberMetricsSummary() };
+
+        _cluster.Run(60, Fsyncs(0.8), Healthy, rejecting)[^1].Findings
+            .Should().Contain(finding => finding.StepText.Mentions("majority", "transfer leadership"));
+    }
+
+    [Fact]
+    public void Two_short_stalls_of_a_busy_member_are_not_critical()
+    {
+        var metrics = Healthy.Metrics with { WalFsync = Disk((0.003, 2000), (0.6, 2)), RecentWalFsync = Disk((0.003, 200), (0.6, 1)) };
+
+        _cluster.Run(10, Healthy with { Metrics = metrics }, Healthy, Healthy).Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
     }
 
     [Fact]
@@ -72,11 +151,11 @@ public sealed class SlowDiskStepTests
     [Fact]
     public void Step_keeps_its_voter_while_the_figures_vary()
     {
-        var step = GetStep(Fsyncs(0.4), Fsyncs(0.2), Fsyncs(0.12));
+        const string Transfer = "Transfer leadership to m3 ";
 
-        step.Should().StartWith("Transfer leadership to m3 ");
-        GetStep(Fsyncs(0.4), Fsyncs(0.15), Fsyncs(0.15)).Should().Be(step);
-        GetStep(Fsyncs(0.4), Fsyncs(0.1), Fsyncs(0.12)).Should().Be(step);
+        GetStep(Fsyncs(0.4), Fsyncs(0.12), Fsyncs(0.01)).Should().StartWith(Transfer);
+        GetStep(Fsyncs(0.4), Fsyncs(0.15), Fsyncs(0.15)).Should().StartWith(Transfer);
+        GetStep(Fsyncs(0.4), Fsyncs(0.01), Fsyncs(0.12)).Should().StartWith(Transfer);
     }
 
     [Fact]
@@ -111,6 +190,8 @@ public sealed class SlowDiskStepTests
         finding.Level.Should().Be(Severity.Critical);
         finding.Summary.Should().Contain(threshold);
     }
+
+    private static SimulatedCluster CreateFiveMembers() => new([.. Enumerable.Repeat(Healthy, 5)]);
 
     private static SimulatedMember Fsyncs(double seconds) => new(0.5) { Metrics = WithFsyncs(seconds) };
 

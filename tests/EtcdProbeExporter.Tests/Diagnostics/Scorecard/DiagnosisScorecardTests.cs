@@ -9,7 +9,8 @@ namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 public sealed class DiagnosisScorecardTests
 {
     private static readonly Dictionary<string, ScorecardRow> Rows =
-        RoutineRows.All.Concat(FaultRows.All).Concat(IntermittentRows.All).Concat(CombinedRows.All).ToDictionary(row => row.Scenario);
+        new[] { RoutineRows.All, FaultRows.All, IntermittentRows.All, StallRows.All, CombinedRows.All }
+            .SelectMany(rows => rows).ToDictionary(row => row.Scenario);
 
     public static TheoryData<string> Scenarios => [.. Rows.Keys];
 

@@ -85,6 +85,23 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
             : $"expected one open incident caused by '{cause}', but found [{string.Join(", ", causes)}]";
     });
 
+    /// <summary>There is one incident, its faults are over, and its headline matches.</summary>
+    public static Expectation HasPastIncident(string headline) => new(replay =>
+        replay.Last.Incidents is [{ Cause.Until: not null } incident] && Regex.IsMatch(incident.Sentence, headline)
+            ? null
+            : $"expected one past incident '{headline}', but found [{string.Join(", ", replay.Last.Incidents.Select(i => i.Sentence))}]");
+
+    /// <summary>The text of <c>report</c> does not match in any evaluation.</summary>
+    public static Expectation NeverReports(string text) =>
+        Always($"'{text}' is never reported", e => !Regex.IsMatch(e.FormatIncidents(), text));
+
+    /// <summary>The text of <c>report</c> matches at the end of the recording, or does not.</summary>
+    public static Expectation FinalReport(string has, string lacks) => new(replay =>
+    {
+        var report = replay.Evaluations[^1].FormatIncidents();
+        return Regex.IsMatch(report, has) && !Regex.IsMatch(report, lacks) ? null : $"expected '{has}' without '{lacks}' in:\n{report}";
+    });
+
     /// <summary>The open incident records the fault as ongoing from the given time.</summary>
     public static Expectation KeepsFault(string fault, double by) => Always(
         $"the fault '{fault}' continues",

@@ -24,7 +24,7 @@ internal static class IntermittentRows
             Advises("slow_disk m0", by: 60),
             BlameAgreesWithChanges,
             ShowsChange("WAL fsyncs over 1 s", by: 60),
-            NeverSays("rule out slow disks|peer|Writes still succeed|more than one member|status page"))
+            NeverSays("no sign of slow disks|peer|Writes still succeed|more than one member|status page"))
         {
             Degradation = "slow_disk m0",
         },

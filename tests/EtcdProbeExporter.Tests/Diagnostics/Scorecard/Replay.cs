@@ -2,6 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Recorder.Diagnoses;
+using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 
@@ -42,6 +43,9 @@ internal sealed class Replay
         /// <summary>The text of the findings, the first step, the open incident and what changed.</summary>
         public string Text => string.Join(
             '\n', [.. Diagnosis.Findings.Select(f => f.Text), Diagnosis.FirstStep?.Text, Report.Incident?.Sentence, .. Changes]);
+
+        /// <summary>Returns the output of <c>report</c>, without line wrapping.</summary>
+        public string FormatIncidents() => IncidentReportFormatter.FormatText(Report.Incidents, Report.State.TakenAt, null, 1000);
 
         public string Format(Fault fault) => Format(fault.Cause, fault.Endpoint);
 

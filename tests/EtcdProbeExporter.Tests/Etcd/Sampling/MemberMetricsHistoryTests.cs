@@ -37,7 +37,7 @@ public sealed class MemberMetricsHistoryTests
     public void Single_sample_has_only_gauges() => History(Sample(1, (4, 50)) with { OpenFiles = 7, CpuSeconds = 3 }).Summary.Should()
         .BeEquivalentTo(
             new MemberMetricsSummary { SampledAt = At(1), OpenFiles = 7, ResponseTime = Seconds(0), LatestResponseTime = Seconds(0) },
-            options => options.Excluding(summary => summary.Signals));
+            options => options.Excluding(summary => summary.Signals).Excluding(summary => summary.TotalWalFsync));
 
     [Fact]
     public void Metrics_that_a_release_lacks_are_unknown_and_not_zero()

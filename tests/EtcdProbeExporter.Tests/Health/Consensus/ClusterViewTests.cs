@@ -73,6 +73,20 @@ public sealed class ClusterViewTests
         view.Mismatch.NotProbed.Should().BeEmpty();
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public void Leader_keeps_its_own_endpoint_whenever_a_load_balancer_reaches_it(double balancerSampledAt)
+    {
+        var balancer = TestMembers.Endpoint("service:2379", TestMembers.Status(1, leader: 1), balancerSampledAt);
+        var members = Enumerable.Range(1, 3).Select(i =>
+            TestMembers.Endpoint($"m{i}:2379", TestMembers.Status((ulong)i, leader: 1), atSeconds: 1, TestMembers.MemberList(3)));
+
+        var view = View([balancer with { Probes = balancer.Probes with { Kind = EndpointKind.Gateway } }, .. members]);
+
+        view.Leader!.Endpoint.Should().Be("m1:2379");
+    }
+
     [Fact]
     public void One_vote_of_three_does_not_establish_a_leader()
     {

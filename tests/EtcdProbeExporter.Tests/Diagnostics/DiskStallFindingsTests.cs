@@ -1,0 +1,51 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Tests.Reports;
+using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
+
+namespace EtcdProbeExporter.Tests.Diagnostics;
+
+/// <summary>Tests that the status page and <c>check</c> show the stalls that the alerts count, among a busy member's fast fsyncs.</summary>
+public sealed class DiskStallFindingsTests
+{
+    [Theory]
+    [InlineData(2.5, 3, "WAL fsync recently took over 500 ms: 3 times in *on m1")]
+    [InlineData(15, 1, "*stalled for over 8 s on m1")]
+    public void Stalls_that_the_p99_misses_are_noted(double length, int count, string note) =>
+        GetNotes(LastMinute(length, count)).Should().ContainSingle().Which.Should().Match(note);
+
+    [Theory]
+    [InlineData(3, 1)]
+    [InlineData(0.3, 10)]
+    public void One_hiccup_or_short_pauses_are_not_noted(double length, int count) =>
+        GetNotes(LastMinute(length, count)).Should().BeEmpty();
+
+    [Fact]
+    public void Raised_threshold_keeps_shorter_stalls_quiet()
+    {
+        var thresholds = new Thresholds(new Dictionary<string, double> { ["EtcdWalFsyncSlow.page"] = 4 });
+
+        GetNotes(LastMinute(length: 2.5, count: 3), thresholds).Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData(30, true, true)]
+    [InlineData(2, true, false)]
+    [InlineData(30, false, false)]
+    public void Check_between_two_stalls_notes_those_since_etcd_started(int count, bool isCheck, bool isNoted)
+    {
+        var metrics = LastMinute(length: 2.5, count: 0) with { TotalWalFsync = Disk((0.003, 20_000), (2.5, count)), Uptime = Seconds(600) };
+
+        GetNotes(metrics, isCheck: isCheck).Should().HaveCount(isNoted ? 1 : 0);
+    }
+
+    private static MemberMetricsSummary LastMinute(double length, int count) =>
+        new() { Window = Seconds(60), WalFsync = Disk((0.003, 2000), (length, count)) };
+
+    private static List<string> GetNotes(MemberMetricsSummary metrics, Thresholds? thresholds = null, bool isCheck = false)
+    {
+        var state = TestClusters.Healthy() with { IsSingleCheck = isCheck };
+        var member = state.Endpoints[0] with { Probes = state.Endpoints[0].Probes with { Metrics = metrics } };
+        return [.. DiskStallFindings.Evaluate([member], state, thresholds ?? Thresholds.Default).Select(note => note.Summary)];
+    }
+}
