@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Harness.Etcd;
-using EtcdProbeExporter.Harness.Faults;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
 
@@ -18,7 +17,7 @@ internal sealed class TrialCluster : EtcdCluster
             UsesPeerTls = plan.HasExpiringPeerCertificates,
             UsesNamespaces = plan.UsesNamespaces,
             UsesPeerRelays = plan.UsesPeerRelays,
-        HasSimulatedDisks = plan.HasSimulatedDisks,
+            HasSimulatedDisks = plan.HasSimulatedDisks,
             Advertise = plan.Quirks.HasFlag(DeploymentQuirks.AdvertisesLocalhost) ? url => $"http://localhost:{new Uri(url).Port}" : null,
         }) => (Plan, Credentials, _peerCertificates) = (plan, credentials, plan.HasExpiringPeerCertificates ? new() : null);
 

@@ -170,15 +170,16 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => _directory.Delete(recursive: true);
 
     /// <summary>The rows take turns with the deployments. <c>RULE_TEST_VARIANTS=all</c> selects all, which is too slow for CI.</summary>
-    private static IReadOnlyList<Deployment> SelectOtherDeployments(ScorecardRow row)
+    private static List<Deployment> SelectOtherDeployments(ScorecardRow row)
     {
+        var others = Deployment.Others.Except(row.NeedsMemberMetrics ? [Deployment.WithoutMemberMetrics] : []).ToList();
         if (IsExhaustive)
         {
-            return Deployment.Others;
+            return others;
         }
 
         var position = ScorecardRow.All.TakeWhile(other => other.Scenario != row.Scenario).Count();
-        return [Deployment.Others[position % Deployment.Others.Count]];
+        return [others[position % others.Count]];
     }
 
     private static string ReadPublishedRow(ScorecardRow row) => File.ReadLines(Path.Combine(Repository.Root, "docs", "accuracy.md"))

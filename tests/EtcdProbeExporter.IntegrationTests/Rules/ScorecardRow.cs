@@ -51,8 +51,9 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             MustNotFire = StallWarning,
             IsWrongInPreviousRules = true,
+            NeedsMemberMetrics = true,
         },
-        new("shared-disk-slow", "fdatasync takes 700 ms on a disk that all members share", SlowDisk),
+        new("shared-disk-slow", "fdatasync takes 700 ms on a disk that all members share", SlowDisk) { NeedsMemberMetrics = true },
         new(
             "shared-disk-stalls-three-times",
             "A disk that all members share stalls for 15s three times, four minutes apart",
@@ -144,7 +145,11 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("hiccup-and-transfer", "All disks stall for 3s once, and the leadership is transferred") { MustNotFire = AnyAlert },
         new("cloud-volumes", "One fsync on each cloud volume takes 1s to 2s, every one to four minutes") { MustNotFire = AnyAlert },
         new("nightly-backup", "A backup to the leader's disk prolongs fsyncs to up to 600 ms for 40s") { MustNotFire = DiskAlert },
-        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots") { MustNotFire = DiskAlert },
+        new("os-update", "Each node stages an OS update, with fsyncs of up to 350 ms for 60s, and reboots")
+        {
+            MustNotFire = DiskAlert,
+            NeedsHistory = true,
+        },
         new("commits-below-threshold", "Every backend commit takes 140 ms"),
         new("rolling-restart-of-three", "Three members restart in turn, each as the leader") { MustNotFire = AnyAlert },
         new("rolling-restart-of-five", "Five members restart in turn, each as the leader") { MustNotFire = AnyAlert },
@@ -198,6 +203,12 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     /// <summary>Whether the scenario is about a disk. Such a row must also hold after a <see cref="BusyHistory"/>.</summary>
     public bool IsAboutDisk => Regex.IsMatch(Description, "disk|fsync|fdatasync|backend");
 
+    /// <summary>Whether the row holds only after that history. Without it, a few slow writes are a large share of all writes.</summary>
+    public bool NeedsHistory { get; init; }
+
+    /// <summary>Whether only the latency budget pages without the members' metrics, at a time that depends on the history.</summary>
+    public bool NeedsMemberMetrics { get; init; }
+
     /// <summary>Turns a series of the recording into those of the scenario.</summary>
     public Func<RecordedSeries, IEnumerable<RecordedSeries>> Edit { get; init; } = series => [series];
 
@@ -231,7 +242,15 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     public Recording Load() => new([.. Harness.Alerting.Recording.Load(Recording).Series.SelectMany(Edit)]);
 
     /// <summary>Returns the recording with each history after which the row must hold.</summary>
-    public IReadOnlyList<Recording> LoadWithHistories() => IsAboutDisk ? [Load(), BusyHistory.Add(Load())] : [Load()];
+    public IReadOnlyList<Recording> LoadWithHistories()
+    {
+        if (!IsAboutDisk)
+        {
+            return [Load()];
+        }
+
+        return NeedsHistory ? [BusyHistory.Add(Load())] : [Load(), BusyHistory.Add(Load())];
+    }
 }
 
 /// <param name="Alert">The critical alert that must fire by the deadline.</param>

@@ -85,7 +85,7 @@ public sealed class CauseDefinitionTests
                 var other => other.ToString(),
             };
 
-            // The step for a slow disk begins with the moves that relieve clients sooner, and their conditions.
+            // The step for a slow disk begins with the moves that help clients sooner, and their conditions.
             var step = Regex.Replace(definition.StepTemplate, @"^(If [^.]*\. )+", "");
             step.Should().StartWith(verb, definition.Name);
         }
