@@ -58,14 +58,20 @@ if (options.WritesReport)
     var (figures, block) = options.IsDegradation
         ? (DegradationReport.Format(store.ReadDegradationTrials()), DegradationReport.BlockName)
         : (AccuracyReport.Format(store.ReadTrials(), store.ReadRemediationTrials(), store.CountInconclusiveTrials()), null);
-    if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.FilePath), figures, out var page, out var problem, block))
+    (string Path, string Text)[] targets =
+        [(AccuracyReport.ReadmePath, figures), (AccuracyReport.FilePath, AccuracyReport.Summarize(figures))];
+    Console.WriteLine(figures);
+    foreach (var (path, text) in targets)
     {
-        await Console.Error.WriteLineAsync($"error: --write: {problem}");
-        return 2;
-    }
+        if (!AccuracyReport.TryUpdate(File.ReadAllText(path), text, out var page, out var problem, block))
+        {
+            await Console.Error.WriteLineAsync($"error: --write: {problem} ({path})");
+            return 2;
+        }
 
-    File.WriteAllText(AccuracyReport.FilePath, page);
-    Console.WriteLine($"{figures}\nupdated the figures in {AccuracyReport.FilePath}");
+        File.WriteAllText(path, page);
+        Console.WriteLine($"updated the figures in {path}");
+    }
 }
 
 return passed ? 0 : 1;

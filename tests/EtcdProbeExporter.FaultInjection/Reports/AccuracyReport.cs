@@ -1,17 +1,23 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.FaultInjection.Remediation;
 using EtcdProbeExporter.FaultInjection.Trials;
 using static System.FormattableString;
 
 namespace EtcdProbeExporter.FaultInjection.Reports;
 
-/// <summary>Generates the figures between the two marker comments in docs/accuracy.md.</summary>
+/// <summary>Generates the figures between the two marker comments in docs/accuracy.md and the README of the trials.</summary>
 internal static class AccuracyReport
 {
     public const string BeginMarker = "<!-- figures:begin -->";
     public const string EndMarker = "<!-- figures:end -->";
 
     public static string FilePath { get; } = Path.Combine(Repository.Root, "docs", "accuracy.md");
+
+    public static string ReadmePath { get; } = Path.Combine(Repository.Root, "tests", "EtcdProbeExporter.FaultInjection", "README.md");
+
+    /// <summary>Returns the figures for the manual, which omits the revisions and the table that follows the totals.</summary>
+    public static string Summarize(string figures) => Regex.Replace(figures.Split("\n\n")[0], " at revision `[^`]*`(?:, `[^`]*`)*", "");
 
     /// <summary>Formats first attempts as Markdown list items. Returns an empty string if there are none.</summary>
     public static string Format(IReadOnlyList<TrialResult> trials, IReadOnlyList<RemediationResult> remediation, int inconclusive = 0)
@@ -63,7 +69,7 @@ internal static class AccuracyReport
 
         if (begin < 0 || end < begin)
         {
-            (updated, error) = (null, $"docs/accuracy.md must contain {beginMarker} followed by {endMarker}");
+            (updated, error) = (null, $"the page must contain {beginMarker} followed by {endMarker}");
             return false;
         }
 
