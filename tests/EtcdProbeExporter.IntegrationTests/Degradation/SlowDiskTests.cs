@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Exporter;
@@ -72,13 +73,13 @@ public sealed class SlowDiskTests
         await using var second = await followers[1].DelayFdatasyncAsync(TimeSpan.FromMilliseconds(40));
         await using var slowest = await leader.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(400));
 
-        var metrics = await WaitForStepAsync("Transfer leadership to ");
-        await etcd.MoveLeaderAsync(followers.First(m => metrics.Contains($"Transfer leadership to {m.Name} ", StringComparison.Ordinal)));
+        var step = await WaitForStepAsync("Transfer leadership to ");
+        await etcd.MoveLeaderAsync(followers.First(m => step.StartsWith($"Transfer leadership to {m.Name} ", StringComparison.Ordinal)));
         await WaitForStepAsync($"Move clients that are pinned to member {leader.Name} ");
 
         Task<string> WaitForStepAsync(string start) => Condition.EventuallyAsync(
-            () => exporter.GetPageAsync("/metrics"),
-            page => page.Contains($"first_step=\"{start}", StringComparison.Ordinal),
+            async () => Regex.Match(await exporter.GetPageAsync("/metrics"), "cluster_cause_info.*first_step=\"(.*)\"").Groups[1].Value,
+            text => text.StartsWith(start, StringComparison.Ordinal),
             Condition.Deadline,
             $"the step begins with '{start}'");
     }

@@ -24,21 +24,22 @@ internal static partial class DegradationCauses
             return new SlowDiskStep { MayBePausing = true };
         }
 
-        // An election or a missed sample does not change the step.
+        // An election or a missed sample does not change the step. The doubt about pauses ends without an estimate too.
         var previous = window.PreviousDiskStep;
         var estimate = WriteEstimate.Create(window, member => MeasureDisk(member, suspect, window));
         if (estimate is null || window.Leader is not { } leader || !estimate.Disks.ContainsKey(leader))
         {
-            return previous;
+            return previous is { MayBePausing: true } ? null : previous;
         }
 
         var slow = estimate.Disks.Where(voter => voter.Value.Delay >= fsync.Threshold.Warning).ToDictionary();
         var slowestTwo = slow.Values.Select(disk => disk.Delay).OrderDescending().Take(2).ToList();
         var areSlowTogether = slowestTwo is [var first, var second]
             && !Exceeds(first, second, ReliefFactor, heldBefore: previous?.AreSlowTogether == false);
-        if (slow.TryGetValue(leader, out var leaderDisk) && MayBeBusy(leader, leaderDisk.Delay, window))
+        var isLeaderBusy = slow.TryGetValue(leader, out var leaderDisk) && MayBeBusy(leader, leaderDisk.Delay, window);
+        if (isLeaderBusy)
         {
-            return new SlowDiskStep { AreSlowTogether = areSlowTogether };
+            slow.Remove(leader);
         }
 
         var successor = slow.ContainsKey(leader) ? SelectSuccessor(leader, estimate, window) : null;
@@ -47,7 +48,7 @@ internal static partial class DegradationCauses
             Exceeds(times[member], times.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true));
         return new SlowDiskStep
         {
-            Leader = leader.Label,
+            Leader = isLeaderBusy ? null : leader.Label,
             Successor = successor?.Label,
             MembersToLeave = [.. toLeave.Select(member => member.Name).Order(StringComparer.Ordinal)],
             AreSlowTogether = areSlowTogether,

@@ -145,6 +145,25 @@ public sealed class SlowDiskStepTests
     }
 
     [Fact]
+    public void Leader_on_a_busy_machine_does_not_keep_clients_on_a_much_slower_follower()
+    {
+        var members = new[] { 0.04, 0.4, 0.04 }.Select(Fsyncs)
+            .Select(member => member with { Metrics = member.Metrics with { ResponseTime = Seconds(0.03) } });
+
+        GetStep([.. members]).Should().Match("Move clients *member m2 *");
+    }
+
+    [Fact]
+    public void Doubt_about_pauses_ends_with_clearly_slow_fsyncs_even_if_the_other_disks_are_unknown()
+    {
+        var unknown = Healthy with { Metrics = new MemberMetricsSummary() };
+        var someSlow = Healthy.Metrics with { WalFsync = Disk((0.003, 200), (0.1, 10)), RecentWalFsync = Disk((0.003, 40), (0.1, 4)) };
+        GetStep(Fsyncs(0) with { Metrics = someSlow }, unknown, unknown).Should().Contain("a process that pauses");
+
+        GetStep(Fsyncs(0.7), unknown, unknown).Should().Contain("Reduce other I/O");
+    }
+
+    [Fact]
     public void Busy_leader_with_slow_commits_and_fast_fsyncs_does_not_hand_over() =>
         GetStep(Commits(0.4).With("CPU used", 1), Commits(0.002), Commits(0.002)).Should().NotContain("move-leader");
 
