@@ -29,6 +29,7 @@ internal sealed record Deployment(string Name, params string[] Exporters)
     {
         Edit = recorded => recorded.Series.Where(series => !series.IsMember),
         Delay = Recording.ScrapeInterval,
+        StandingWarning = "EtcdDiskMetricsMissing",
     };
 
     public static readonly Deployment WithoutStalenessMarkers =
@@ -69,6 +70,9 @@ internal sealed record Deployment(string Name, params string[] Exporters)
 
     /// <summary>How much later than its deadline a page may fire. If zero, no page may fire later than with one exporter.</summary>
     public TimeSpan Delay { get; init; }
+
+    /// <summary>The warning that the deployment itself deserves, whatever the scenario is. Null if there is none.</summary>
+    public string? StandingWarning { get; init; }
 
     /// <summary>The teams that each have their own generated rule set. If empty, Prometheus loads the shipped rules.</summary>
     public IReadOnlyList<string> Teams { get; init; } = [];

@@ -244,7 +244,8 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         output.WriteLine($"{deployment.Name}: {string.Join(", ", alerts.OrderBy(alert => alert.After))}");
 
         var (pages, because) = (alerts.Where(alert => alert.Pages).ToList(), $"of the scorecard, with {deployment.Name}");
-        alerts.Where(alert => alert.After <= TimeSpan.Zero || Regex.IsMatch(alert.Name, row.MustNotFire)).Should().BeEmpty(because);
+        var aboutFault = alerts.Where(alert => alert.Name != deployment.StandingWarning);
+        aboutFault.Where(alert => alert.After <= TimeSpan.Zero || Regex.IsMatch(alert.Name, row.MustNotFire)).Should().BeEmpty(because);
         alerts.Where(alert => alert.Team == Deployment.OtherTeam).Should().BeEmpty(because);
         if (row.WarningExceptions.GetValueOrDefault(deployment, row.MustWarn) is { } warning)
         {
