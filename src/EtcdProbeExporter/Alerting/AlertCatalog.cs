@@ -77,16 +77,6 @@ internal static class AlertCatalog
     public static readonly IReadOnlyList<Alert> BudgetAlerts =
         [Get("EtcdWriteErrorBudgetBurn", "page"), Get("EtcdWriteLatencyBudgetBurn", "page")];
 
-    /// <summary>The warnings whose own steps restart or defragment a member.</summary>
-    public static readonly IReadOnlyList<Alert> MaintenanceWarnings = [DatabaseFragmented, VersionsDiffer, WatchStarved];
-
-    /// <summary>The warnings whose own steps lead to starting a member that is down.</summary>
-    public static readonly IReadOnlyList<Alert> MemberDownWarnings = [EndpointDown, FaultToleranceExhausted];
-
-    /// <summary>The warnings whose own steps move clients, or start, restart or defragment a member.</summary>
-    public static readonly IReadOnlyList<Alert> DisruptiveWarnings =
-        [WalFsyncSlowTicket, BackendCommitSlowTicket, .. MemberDownWarnings, .. MaintenanceWarnings];
-
     /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
 

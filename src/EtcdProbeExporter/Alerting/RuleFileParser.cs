@@ -49,7 +49,7 @@ internal sealed partial class RuleFileParser(string fileName, string template)
 
     private Alert ParseAlert(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
-        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations"], "role", "for", "first_steps");
+        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations", "action"], "role", "for", "first_steps");
         var labels = ReadMapping(rule["labels"], ["severity"]);
         var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
         var name = rule["alert"].ToString();
@@ -58,6 +58,7 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         var description = annotations["description"].ToString();
         var dashboardPath = annotations["dashboard_url"].ToString();
         var steps = firstSteps.GetValueOrDefault(name) ?? throw CreateError(rule, "missing key first_steps");
+        var action = EnumLabels.Find<RemediationAction>(rule["action"].ToString()) ?? throw CreateError(rule["action"], "invalid action");
         var forKey = forDuration is null ? null : Alert.GetSettingKey(name, role, "for");
         var parser = new RuleTextParser(name, forKey, steps.GetTextForDescription());
         var descriptionText = parser.ParseAnnotation(description);
@@ -70,6 +71,7 @@ internal sealed partial class RuleFileParser(string fileName, string template)
             Expression = parser.ParseExpression(rule["expr"].ToString()),
             DefaultFor = forDuration,
             Severity = EnumLabels.Find<Severity>(labels["severity"].ToString()) ?? throw CreateError(labels, "invalid severity"),
+            Action = action,
             Summary = annotations["summary"].ToString(),
             Description = descriptionText,
             DiagnosisAnnotations = [.. diagnosisAnnotations.Select(item => (item.Name, parser.ParseAnnotation(item.Text)))],

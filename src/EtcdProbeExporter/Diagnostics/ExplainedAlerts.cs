@@ -5,8 +5,8 @@ using EtcdProbeExporter.Health;
 namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
-/// Finds the alerts that a diagnosis explains. They give the step of the diagnosis, and every other alert keeps its own. For
-/// example, a defragmentation does not explain why a member has stopped writing its WAL.
+/// Finds the alerts that give the step of a diagnosis: those that it explains, and those whose own step is unsafe. Every other alert keeps
+/// its own. For example, a defragmentation does not explain why a member has stopped writing its WAL.
 /// </summary>
 internal static class ExplainedAlerts
 {
@@ -28,30 +28,29 @@ internal static class ExplainedAlerts
             from subject in GetSubjects(GetEndpoints(finding, diagnosis), diagnosis)
             select (alert.Name, subject);
 
+        var situation = FindSituation(problem, diagnosis.State);
         var heldBack =
-            from alert in GetAlertsWithUnsafeSteps(problem, diagnosis.State)
+            from alert in AlertCatalog.All
+            where situation?.Forbids(alert.Action) == true
+            where alert is { Severity: Severity.Warning, DiagnosisAnnotations.Count: > 1 }
             from subject in GetSubjects(diagnosis.State.Endpoints, diagnosis)
             select (alert.Name, subject);
         return explained.Union(heldBack);
     }
 
-    private static IReadOnlyList<Alert> GetAlertsWithUnsafeSteps(Finding problem, ClusterState state)
+    private static Situation? FindSituation(Finding problem, ClusterState state)
     {
-        // Protecting the data comes first. During a split brain, the fastest member can be on the other side.
         if (problem.IsAboutData)
         {
-            return AlertCatalog.DisruptiveWarnings;
+            return Situation.DataDiffers;
         }
 
-        // A member that is down may hold the only copy of the old data.
         if (problem.IsRollback || problem.Step?.Runbook == AlertCatalog.DataRolledBack.Name)
         {
-            return [.. AlertCatalog.MemberDownWarnings, .. AlertCatalog.MaintenanceWarnings];
+            return Situation.Rollback;
         }
 
-        // Maintenance takes a member out of service. While another one is failing, that can cost the quorum.
-        var isMemberFailing = state.Endpoints.Any(endpoint => endpoint.Traits.FailsWrites);
-        return isMemberFailing ? AlertCatalog.MaintenanceWarnings : [];
+        return state.Endpoints.Any(endpoint => endpoint.Traits.FailsWrites) ? Situation.MemberFailing : null;
     }
 
     private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)

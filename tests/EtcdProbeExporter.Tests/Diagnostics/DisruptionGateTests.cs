@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;

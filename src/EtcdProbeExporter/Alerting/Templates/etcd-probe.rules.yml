@@ -2,6 +2,7 @@
 ## rules share an alert name. Comments above the file, a group or a rule are copied to the generated file, unless they start with two hashes.
 ## Every alert also gets keep_firing_for and runbook_url. It gets the diagnosis annotation if its description names the cluster, and the
 ## first_step annotation if its description ends with a diagnosed step.
+## The action of a rule is what its own step, after "Do now:", does to etcd or leads to. StepSafety.cs lists the actions that can be unsafe.
 ## One rule of each alert name has its first_steps. A key lists the causes that a step applies to, and the last one, "otherwise", is the default.
 ## {endpoint}, {member}, {node} and {cluster} in a step are replaced with their values. The exporter does not know the platform. A step that
 ## changes members, flags, certificates, backups or the release must therefore refer to a runbook that covers OpenShift, where an operator owns them.
@@ -157,6 +158,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for ${for}.
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           writes_fail: "Cause not determined. Read the members' log output, starting with the leader. Never restart more than one member at a time."
           otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
@@ -176,6 +178,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for ${for}.
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           reads_fail: "Cause not determined. Read the members' log output, starting with the leader. Never restart more than one member at a time."
           otherwise: "Repair the first problem shown on the status page or by etcd-probe-exporter check. Never restart more than one member at a time."
@@ -196,6 +199,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has no quorum until {{ $value | printf "%.0f" | reReplaceAll "-" "" }} of its unavailable members can vote again.
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           otherwise: "Bring the unavailable members back, starting with the easiest. Do not delete any data directory. The cluster recovers as soon as a majority is running."
       # Pages if no majority of the members agrees on a leader. The gauge disappears if the members respond but deny Status, so the last two lines
@@ -217,6 +221,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has had no leader for ${for}.
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
       # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
@@ -237,6 +242,7 @@ groups:
             etcd's certificates or users were just changed, its other clients may fail too.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: correct
         first_steps:
           otherwise: "Correct the exporter's user, certificates or endpoints, as its status page describes. Do not restart etcd."
       # Pages if writes through a reachable member stay stalled. The metric is the age of the stall for one kind, and 0 for the others:
@@ -271,6 +277,7 @@ groups:
             $labels.etcd_endpoint $labels.node | query }}apply_stalled{{ else }}write_stalled{{ end }}).
             Do now: ${member_step_or}Check the disk of its node (iostat -x, dmesg), and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           entries_lost: "Cause not determined. Test the peer network of node {node} with large packets to check the MTU, and check that the log output of member {member} is not blocked."
           log: "Cause not determined. Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors."
@@ -304,6 +311,7 @@ groups:
             ${endpoint}: a WAL write is blocked, and writes time out.
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Check the disk and the kernel log on node {node}, and run etcd-probe-exporter check."
       # Pages if only linearizable reads through an endpoint time out. An endpoint has one state at a time.
@@ -322,6 +330,7 @@ groups:
             ${endpoint}: linearizable reads have timed out for ${for}.
             Do now: ${member_step_or}Search its log output for ReadIndex warnings, and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           part_hangs: "Cause not determined. Check each member behind {endpoint} at its own address. One of them is likely unresponsive."
           otherwise: "Cause not determined. Read the log output of member {member} on node {node}. ReadIndex warnings point to the leader or the peer network, and no recent output to a blocked log reader."
@@ -344,6 +353,7 @@ groups:
             ${endpoint}: lease renewals have failed for ${for}, although writes succeed.
             Do now: ${member_step_or}Check the leader, which renews all leases, and run etcd-probe-exporter check.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
           ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd as the runbook describes if it is older than 3.4.31 or 3.5.13."
@@ -362,6 +372,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           suspected: "Wait 1 minute, because an election in progress may resolve this. If it does not, run etcd-probe-exporter check again. Do not restart or remove any member."
           otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
@@ -377,6 +388,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           otherwise: "Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
@@ -398,6 +410,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} went back to an earlier revision in the last hour, and may have lost data.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
       # Active alarms, with the name and node of the member if it is probed.
@@ -422,6 +435,7 @@ groups:
             {{ . }}{{ end }} and rejects all writes.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: free
         first_steps:
           alarm_is_over: "Cause not determined. Read the log output of member {member} on node {node}. It has not applied recent entries, which points to its disk or its peer connections."
           alarm_disarmed: "Wait for the next probes. The alarm has been disarmed. If writes still fail, run etcdctl alarm list."
@@ -446,6 +460,7 @@ groups:
             {{ . }}{{ end }} and rejects all writes.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           data_differ: "Replace member {member}: its data differs from the majority. Take a snapshot of another member first, then follow the runbook MemberWillNotStart."
           data_agree: "Disarm the alarm with etcdctl alarm disarm. The exporter compared the hashes of all members, and they match."
@@ -486,6 +501,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for ${for}.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           otherwise: "Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
       - alert: EtcdSplitBrain
@@ -501,6 +517,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader.
             Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       - alert: EtcdStaleLeader
         expr: |-
           max by (${alert_labels}) (
@@ -521,6 +538,7 @@ groups:
             the leader after losing leadership. It cannot commit, so this is not a split brain.
             Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Cause not determined. Read the log output of the member that still claims leadership, and check its disk (iostat -x, dmesg) and CPU. It cannot commit writes."
       # Every election increases the term, including elections between two probes. A rolling restart causes up to one per voting member.
@@ -543,6 +561,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} elections in the last 15 minutes.
             Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           repeated_elections: "Check the peer network (port 2380) for latency spikes and packet loss. Then check that --election-timeout is at least ten times the highest peer RTT."
           otherwise: "Cause not determined. Compare the members' WAL fsync latency and peer RTT on the Disk and network dashboard, then check their CPU load and throttling."
@@ -558,6 +577,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for ${for} (currently by {{ $value }}).
             Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Find the member with the lowest term with etcd-probe-exporter check, and read its log output. Do not remove it."
       - alert: EtcdMemberListMismatch
@@ -572,6 +592,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}: {{ $value }}).
             Do now: Run etcd-probe-exporter check to see which members are affected.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           not_probed, learner_not_probed: "Add the missing member's own address to the exporter's endpoints for cluster {cluster}. If discovery is on, the status page says why it cannot add the member."
           not_in_member_list: "Correct the exporter's configuration only if the member was removed on purpose: delete its endpoint. Otherwise, add the member again (runbook MemberWillNotStart)."
@@ -594,6 +615,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for ${for}.
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: restart
         first_steps:
           loses_data: "Compare the members' data at one revision with etcdctl endpoint hashkv --rev. Then upgrade to the fixed patch release or later, one member at a time, as the runbook describes."
           otherwise: "Finish the upgrade one member at a time, as the runbook describes. Wait until each member is healthy before you continue."
@@ -615,6 +637,7 @@ groups:
             ${endpoint} has delivered no watch events for ${for}, although writes succeed.
             Do now: ${member_step_or}Run etcdctl watch against the endpoint while you write a key, and read the member's log output.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Cause not determined. Run etcdctl watch against {endpoint} while you write a key, and read the log output of member {member} on node {node}."
       - alert: EtcdProbeExporterIsolated
@@ -631,6 +654,7 @@ groups:
             but the same members respond to another exporter.
             Do now: Check this exporter's network path, credentials and CPU limit. Do not restart etcd.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Read the failure reasons on this exporter's status page, then check its network path, credentials and CPU limit. Do not restart etcd because of this alert."
       # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down. A member without a leader counts
@@ -654,6 +678,7 @@ groups:
             ${endpoint} has been unavailable or flapping for ${for}.
             Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           frozen: "Restart member {member} on node {node}: it does not respond to any request. If the process does not exit, its disk is likely hung and the node needs a reboot."
           silent, unresponsive: "Cause not determined. Read the log output of member {member} on node {node}, and look up its last lines in the runbook MemberWillNotStart."
@@ -709,6 +734,7 @@ groups:
             ${endpoint}: a probe lease expired before its TTL or failed to expire.
             Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       - alert: EtcdLargePacketsLost
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_large_values_lost{${probe_selector}} == 1) ${join_member})
@@ -721,6 +747,7 @@ groups:
             ${endpoint}: requests with a 4 KiB value fail while small ones succeed. The likely cause is an MTU mismatch on the network path.
             Do now: ${member_step_or}Lower the interface MTU to the path MTU, as the runbook describes.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: open
         first_steps:
           otherwise: "Restore connectivity to {node} for large packets: lower the interface MTU on both sides to the path MTU, and allow ICMP, as the runbook describes."
       # Recorded because the alert reads a 9m range of it.
@@ -748,6 +775,7 @@ groups:
             ${EtcdProbeSlowWrites.slow}, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}.
             Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           slow_no_more: "Wait. Writes through {endpoint} are completing in time again. If they slow down again, run etcd-probe-exporter report."
           part_slow: "Cause not determined. Check each member behind {endpoint} at its own address to find the one that is unresponsive or slow."
@@ -908,6 +936,7 @@ groups:
             ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${explained_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
       # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
@@ -929,6 +958,7 @@ groups:
             (budget ${EtcdWriteErrorBudgetBurn.allowed}).
             Do now: ${explained_step_or}Run etcd-probe-exporter report --since 6h.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       # Pages if too many of the cluster probe's successful writes are slow. The four conditions are those of EtcdWriteErrorBudgetBurn, with slow
       # writes in place of failed ones. The description says what counts as slow. For example, compacting a large database can stall writes for
       # seconds at a time. No write fails and no endpoint changes state, but clients are still affected.
@@ -950,6 +980,7 @@ groups:
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Cause not determined. Starting with the leader, compare the members' CPU load and throttling, WAL fsync latency and peer RTT."
       # Warns on the same four conditions, with a lower burn rate, its own minimum, and 6h, 30m and 10m in place of 1h, 5m and 90s.
@@ -971,6 +1002,7 @@ groups:
             ${EtcdWriteLatencyBudgetBurn.slow}, excluding network RTT (budget ${EtcdWriteLatencyBudgetBurn.allowed}).
             Do now: ${explained_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
   - name: etcd-probe-upkeep
     rules:
       # Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
@@ -994,6 +1026,7 @@ groups:
             ${endpoint}: the database is at {{ $value | humanizePercentage }} of its quota.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction in periodic mode. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
           otherwise: "Find what fills the database, and stop its growth. Defragmentation frees only the unused space."
@@ -1016,6 +1049,7 @@ groups:
             ${endpoint}: the database ${reaches_quota}.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
       - alert: EtcdDatabaseGrowing
         expr: |-
@@ -1035,6 +1069,7 @@ groups:
             growth rate.
             Do now: Check that compaction runs. If it does, find the client whose data grows.
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Check whether cluster {cluster} is being compacted. If not, enable auto-compaction in periodic mode, as the runbook describes. Otherwise, find the client whose data keeps growing."
       - alert: EtcdWatchStarved
@@ -1049,6 +1084,7 @@ groups:
             ${endpoint}: watch events were delayed by {{ $value | humanizeDuration }} during large range reads on the same connection.
             Do now: ${member_step_or}Configure a separate HTTP listener, as the runbook describes.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: restart
         first_steps:
           otherwise: "Configure a separate HTTP listener (listen-client-http-urls) as the runbook describes, one member at a time, starting on {node}. /health and /metrics move to that listener."
       - alert: EtcdLearnerLagging
@@ -1069,6 +1105,7 @@ groups:
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
             Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: start
         first_steps:
           behind: "Check whether member {member} is catching up. If it is not, check the disk of node {node} and its network path to the leader."
           otherwise: "Promote member {member}, or remove it if it is not needed. Read the runbook first, because some platforms promote learners themselves."
@@ -1107,6 +1144,7 @@ groups:
             {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} ${expires}.
             Do now: Renew it, as the runbook describes for your platform.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: renew
         first_steps:
           client: "Renew the server certificate of {endpoint}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
           peer: "Renew the peer certificate of member {member}, or its CA if the CA is expiring, as the runbook describes for your platform. etcd needs a restart only for a new CA."
@@ -1127,6 +1165,7 @@ groups:
             {{ or $labels.etcd_member $labels.node }}{{ else }}the exporter's client certificate{{ end }} ${expires}.
             Do now: Renew it, as the runbook describes for your platform.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: renew
       # Applies only to clusters with backups configured. One exporter that sees a backup is enough, because the directory may not be mounted
       # on every node.
       # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
@@ -1146,6 +1185,7 @@ groups:
             exporter cannot list {{ $labels.pattern }}{{ end }}.
             Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           not_listed: "Find out why the exporter cannot list the backups of cluster {cluster}. Check for a hung or missing mount, a changed path, or missing permissions."
           otherwise: "Take a manual backup of cluster {cluster}, as the runbook describes for your platform. Then find out why the scheduled backup is missing."
@@ -1163,5 +1203,6 @@ groups:
             usual size.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Verify the checksum of the latest backup of cluster {cluster}. If it is wrong, take a new backup."

@@ -32,6 +32,7 @@ groups:
             ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.ticket}).
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: relieve
         ## SlowDiskStep has the same three parts, and answers the two conditions from the members' metrics.
         first_steps: &slow_disk_steps
           otherwise: "If member {member} is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of node {node}: find the process or the limit that slows it."
@@ -62,6 +63,7 @@ groups:
             ${member}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: relieve
       ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
       # Warns at once after an fsync above 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
       # The first operand only provides the length: the time that the member spent in fsyncs between two scrapes.
@@ -83,6 +85,7 @@ groups:
             Clients may have lost their leases.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Check the kernel log of node {node}, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over."
       # Pages for the third such fsync in 15m.
@@ -100,6 +103,7 @@ groups:
             ${member}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s in the last 15 minutes. Clients may have lost their leases.
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
       - alert: EtcdBackendCommitSlow
         role: ticket
@@ -120,6 +124,7 @@ groups:
             ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.ticket}).
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: relieve
         first_steps: *slow_disk_steps
       # The same page for backend commits, with two differences. A commit counts as long only from four times the threshold, because it makes two
       # fdatasync calls, and compactions prolong single commits. The range is 75s, so that one minute of other I/O on the node does not page.
@@ -144,6 +149,7 @@ groups:
             ${member}: the slowest backend commits take about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: relieve
       # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung
       # fsync adds no sample to the histogram, so the latency alerts cannot see it.
       # The member must have had a leader for the whole range, because after a partition heals, it sees the leader a few seconds before entries
@@ -168,6 +174,7 @@ groups:
             ${member} has completed no WAL fsync for ${range_2m} while the cluster keeps committing. A disk write is likely blocked.
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       # Warns if fewer members have the histograms for the alerts above than respond to an exporter's reads. Proxies and kine have no member_info.
       # The targets of a site's own etcd job match no cluster, so etcd_server_id tells which members they are. If the job drops that series, its
       # targets could be any cluster's, and the last operand applies.
@@ -197,6 +204,7 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Check that Prometheus scrapes every member (job kv-members) and keeps both histograms."
       ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
@@ -215,6 +223,7 @@ groups:
             ${member} has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
             Do now: Enable classic histograms in the scrape job, as the runbook describes.
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: correct
         first_steps:
           otherwise: "Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
       # The 4m range is shorter than the "for" duration, so a single stall does not fire.
@@ -233,6 +242,7 @@ groups:
             ${member} sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
             Do now: ${member_step_or_check}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -254,6 +264,7 @@ groups:
             ${member}: p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           slow_peer_link: "Check the network between node {node} and the other members (port 2380) for saturation, packet loss and latency. Do not restart member {member}."
           otherwise: "Check the network link of node {node} for errors and saturation. If it is healthy, check the CPU load of both members."
@@ -272,6 +283,7 @@ groups:
             ${member} has had slow watchers or pending watch events for ${for} (currently {{ $value | printf "%.0f" }}).
             Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client.
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: repair
         first_steps:
           otherwise: "Find the client that is not reading its watches: on node {node}, ss -tn shows a full Send-Q. Restart that client, not the member."
       ## reservedInternalFDNum and LimitListener in etcd's server/embed/etcd.go.
@@ -291,6 +303,7 @@ groups:
             ${member} is using {{ $value | humanizePercentage }} of the file descriptors available for client connections.
             Do now: Find the client that holds the most connections (ss -tn on the node), and fix it.
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: repair
         first_steps:
           otherwise: "Find the client that holds the most connections to member {member}: on node {node}, ss -tn lists them. Fix that client, or raise the member's open file limit as the runbook describes."
       # The series is created on the first failure, which increase() cannot detect.
@@ -308,6 +321,7 @@ groups:
             ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
             Do now: ${explained_step_or}Search the log output of both members for database snapshot.{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
         first_steps:
           otherwise: "Cause not determined. Search the log output of both members for database snapshot, and check that the receiver has free space for twice the size of the database."
       # Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
@@ -325,6 +339,7 @@ groups:
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: free
         first_steps:
           not_compacted: "Free database space: compact the history with etcdctl compaction, and enable auto-compaction in periodic mode. Then defragment one member at a time. The runbook DatabaseSpace has the commands."
           otherwise: "Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
@@ -345,6 +360,7 @@ groups:
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       # Warns if the growth rates of both the last hour and the last 15m would reach the quota soon. Skipped if the exporter reports the quota.
       - alert: EtcdDatabaseFillingUp
         role: etcd_ticket
@@ -363,6 +379,7 @@ groups:
             ${member}: the database ${reaches_quota}.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseGrowing
         role: etcd
@@ -383,6 +400,7 @@ groups:
             ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
             Do now: Check that compaction runs. If it does, find the client whose data grows.
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
       - alert: EtcdDatabaseFragmented
         expr: |-
           ${with_node}
@@ -399,5 +417,6 @@ groups:
             ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
             Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: restart
         first_steps:
           otherwise: "Defragment member {member} during low traffic, while all other members are healthy. Defragmentation blocks its requests."

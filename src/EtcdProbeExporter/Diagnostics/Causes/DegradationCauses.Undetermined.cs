@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Degradation;
 using EtcdProbeExporter.Etcd.Sampling;

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;

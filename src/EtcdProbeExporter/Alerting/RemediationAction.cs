@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Alerting;
 
 /// <summary>
-/// The action of a first step, ordered with the quickest and safest first. If several members fail, one that only needs to be started is
-/// brought back first. Each member is a public JSON value.
+/// The action of a cause's or an alert's step, ordered with the quickest and safest first. If several members fail, one that only needs to
+/// be started is brought back first. Each member is a public JSON value.
 /// </summary>
 internal enum RemediationAction
 {
