@@ -29,6 +29,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
+            Move no clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # The second half is the threshold: the p99 is above it, or long fsyncs come more often than every 50s, which the p99 of a busy member misses.
@@ -49,6 +50,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
+            Move no clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # An fsync took over 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
@@ -97,6 +99,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
+            Move no clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # Its page, for backend commits. Compactions prolong single commits, so only those of four times the threshold are counted.
@@ -117,6 +120,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
+            Move no clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.
@@ -181,6 +185,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes or new connections fail on all endpoints.
             Do now: Run etcd-probe-exporter check.
+            If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdClusterWritesFailing
 
       # Writes keep failing in outages that are each too short for the rule above, as when a single member keeps crashing. The last hour used
@@ -211,6 +216,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }}: linearizable reads fail on all endpoints.
             Do now: Run etcd-probe-exporter check.
+            If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdClusterReadsFailing
 
       # The failure tolerance is the number of members that can still fail. It is negative without a quorum.
@@ -223,6 +229,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} has too few voting members for quorum.
             Do now: Run etcd-probe-exporter check to find the unavailable members. Do not delete any data directory.
+            If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdQuorumLost
 
       # Puts through a member time out, and its WAL is blocked. The cluster must be writable, because a member also stops writing its WAL
@@ -330,6 +337,7 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} rejects all writes.
             Do now: Run etcd-probe-exporter check to see whether to free database space or raise the quota.
+            If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdAlarmNoSpace
 
       # etcd has found that the members' data differs.
@@ -359,6 +367,7 @@ groups:
           description: >-
             Endpoint {{ $labels.etcd_endpoint }} is unavailable.
             Do now: Run etcd-probe-exporter check.
+            If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdEndpointDown
 
       # Every scrape of the exporter's job fails, so no probe alert can fire. The second line finds that job, which must have no other targets.

@@ -714,6 +714,7 @@ tests:
               summary: "Probed endpoints do not match the etcd member list."
               description: "Cluster prod: the probed endpoints do not match the member list (foreign_cluster: 1). Do now: Run etcd-probe-exporter check to see which members are affected."
               diagnosis: ""
+              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdMemberListMismatch"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 27m
@@ -756,6 +757,7 @@ tests:
               summary: "etcd learner is lagging or has not been promoted."
               description: "m-d on node d (prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes."
               diagnosis: ""
+              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 35m

@@ -546,6 +546,7 @@ tests:
               summary: "etcd database is running out of quota."
               description: "Member a:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
               diagnosis: ""
+              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
       - eval_time: 45m

@@ -361,6 +361,7 @@ tests:
               summary: "etcd database is running out of quota."
               description: "Member m1 (prod): the database is at 90% of its quota. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
               diagnosis: ""
+              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
@@ -368,5 +369,6 @@ tests:
               summary: "etcd database is running out of quota."
               description: "Member 10.0.0.3:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database, then compact, delete data (on Kubernetes, with kubectl) or raise the quota as the runbook describes. Defragmentation helps only if much of the file is unused."
               diagnosis: ""
+              first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="

@@ -58,9 +58,9 @@ internal sealed partial class RuleFileParser(string fileName, string template)
         var description = annotations["description"].ToString();
         var dashboardPath = annotations["dashboard_url"].ToString();
         var steps = firstSteps.GetValueOrDefault(name) ?? throw CreateError(rule, "missing key first_steps");
-        var action = EnumLabels.Find<RemediationAction>(rule["action"].ToString()) ?? throw CreateError(rule["action"], "invalid action");
+        var action = ReadAction(rule["action"], description);
         var forKey = forDuration is null ? null : Alert.GetSettingKey(name, role, "for");
-        var parser = new RuleTextParser(name, forKey, steps.GetTextForDescription());
+        var parser = new RuleTextParser(name, forKey, steps.GetTextForDescription(), Situation.Rollback.Forbids(action));
         var descriptionText = parser.ParseAnnotation(description);
         var diagnosisAnnotations = GetDiagnosisAnnotations(description, descriptionText);
         return new Alert
@@ -82,6 +82,18 @@ internal sealed partial class RuleFileParser(string fileName, string template)
                 parser.ParseAnnotation(diagnosisAnnotations is [] ? "${runbook_url_without_cluster}" : "${default_runbook_url}"),
             DefaultDashboardUrl = parser.ParseAnnotation("${exporter_url}{{ else }}" + dashboardPath + "{{ end }}"),
         };
+    }
+
+    private RemediationAction ReadAction(YamlNode node, string description)
+    {
+        var action = EnumLabels.Find<RemediationAction>(node.ToString()) ?? throw CreateError(node, "invalid action");
+        var canBeUnsafe = EnumLabels.All<Situation>().Any(situation => situation.Forbids(action));
+        if (canBeUnsafe && !DiagnosedStepRegex().IsMatch(description))
+        {
+            throw CreateError(node, "this step can be unsafe, so the description must end with a step such as ${member_step_or_default}");
+        }
+
+        return action;
     }
 
     private static (string Name, string Text)[] GetDiagnosisAnnotations(string description, RuleText parsedDescription)

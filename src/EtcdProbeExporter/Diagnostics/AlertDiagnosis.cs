@@ -10,6 +10,9 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
     /// <summary>The rank of evidence about data, which no other diagnosis reaches. The rule etcd:diagnosis:info compares with it.</summary>
     private const int DataRank = 6;
 
+    /// <summary>See <see cref="OldDataGuard.IsUnguarded"/>.</summary>
+    public bool IsUnsafeAfterRollback { get; private init; }
+
     /// <summary>
     /// Returns the diagnosis, or null if nothing fails, is slow or puts data at risk. An old backup or an expiring certificate explains no
     /// other alert.
@@ -22,7 +25,10 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
         }
 
         var step = problem.IsFault ? diagnosis.FirstStep : problem.Step;
-        return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, GetRank(problem, cause, diagnosis));
+        return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, GetRank(problem, cause, diagnosis))
+        {
+            IsUnsafeAfterRollback = OldDataGuard.IsUnguarded(step, diagnosis.State),
+        };
     }
 
     private static int GetRank(Finding problem, Cause cause, Diagnosis diagnosis)

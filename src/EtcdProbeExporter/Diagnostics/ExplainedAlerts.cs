@@ -32,7 +32,6 @@ internal static class ExplainedAlerts
         var heldBack =
             from alert in AlertCatalog.All
             where situation?.Forbids(alert.Action) == true
-            where alert is { Severity: Severity.Warning, DiagnosisAnnotations.Count: > 1 }
             from subject in GetSubjects(diagnosis.State.Endpoints, diagnosis)
             select (alert.Name, subject);
         return explained.Union(heldBack);

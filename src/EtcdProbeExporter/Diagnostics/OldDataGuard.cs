@@ -26,7 +26,7 @@ internal static class OldDataGuard
     public static (RemediationAction Action, string Template)? FindSafeStep(
         Cause cause, EndpointHealth? endpoint, ClusterState state, LargerMembership? earlier)
     {
-        if (state.Restores is not [.., var restore] || cause is { StartsMember: false, Action: not RemediationAction.Replace })
+        if (state.Restores is not [.., var restore] || !AppliesTo(cause))
         {
             return null;
         }
@@ -52,6 +52,10 @@ internal static class OldDataGuard
         return mayReplaceOldData || isMemberMissing ? (RemediationAction.Investigate, KeepOldData) : null;
     }
 
+    /// <summary>Whether the step would need this guard after a rollback that the exporter missed, because it restarted too.</summary>
+    public static bool IsUnguarded(FirstStep step, ClusterState state) =>
+        state.Restores is [] && AppliesTo(step.Cause) && step.Action == step.Cause.Action;
+
     /// <summary>Whether the cluster lost members when it was emptied or restored, as when kubeadm's first member starts empty.</summary>
     public static bool HasShrunkWithRestore(ClusterState state, LargerMembership? earlier)
     {
@@ -64,6 +68,8 @@ internal static class OldDataGuard
         var shrunkAt = state.TakenAt - (state.Probes.TakenAt - earlier.SeenAt);
         return shrunkAt < restore.At + ClusterState.MembershipChangeDuration;
     }
+
+    private static bool AppliesTo(Cause cause) => cause.StartsMember || cause.Action == RemediationAction.Replace;
 
     /// <summary>Whether the endpoint has not responded since the restore.</summary>
     private static bool HasMissed(RecordedRestore restore, EndpointHealth endpoint)

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Alerting;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
@@ -49,8 +50,24 @@ public sealed class MinimalRulesTests
             .Distinct().Should().ContainSingle().Which;
 
         RuleFiles.Alerts.Where(rule => rule.Alert == alert).Should().HaveCount(2)
-            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Contain(step));
+            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Contain(step.Split(" Move no clients")[0]));
     }
+
+    /// <summary>No diagnosis replaces these steps, and the check subcommand does not know of a rollback.</summary>
+    [Theory]
+    [InlineData(nameof(Situation.DataDiffers), "a split brain or inconsistent data")]
+    [InlineData(nameof(Situation.Rollback), "a rollback")]
+    public void Step_that_a_situation_forbids_names_that_situation(string situation, string phrase)
+    {
+        var forbidden = AlertCatalog.All.Where(alert => Enum.Parse<Situation>(situation).Forbids(alert.Action)).Select(alert => alert.Name);
+
+        Minimal.Where(rule => forbidden.Contains(rule.Alert)).Should().NotBeEmpty()
+            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Match($"*Do now: *another alert reports *{phrase}*"));
+    }
+
+    [Fact]
+    public void No_step_takes_a_member_out_of_service() => AlertCatalog.All.Where(alert => Situation.MemberFailing.Forbids(alert.Action))
+        .Should().NotBeEmpty().And.NotContain(alert => Minimal.Exists(rule => rule.Alert == alert.Name));
 
     /// <summary>Returns the numbers that an expression compares with, such as "0.5".</summary>
     private static HashSet<string> GetThresholds(RuleFiles.Rule rule) =>

@@ -50,29 +50,6 @@ public sealed class AlertDiagnosisTests
             .Distinct().Should().Equal(isExplained);
 
     [Theory]
-    [InlineData("leader-disk-hangs", true)]
-    [InlineData("two-members-killed", true)]
-    [InlineData("all-disks-slow", false)]
-    public void Failing_member_replaces_the_steps_that_restart_or_defragment_another(string scenario, bool isReplaced)
-    {
-        var diagnosis = new Replay(InputRecording.Load(scenario), scrapeInterval: null).Evaluations.First(e => e.Time > 40).Diagnosis;
-        (string, string)[] warnings = [("EtcdVersionsDiffer", ""), ("EtcdDatabaseFragmented", "m1"), ("EtcdWatchStarved", "m1")];
-
-        diagnosis.Problem.Should().NotBeNull();
-        ExplainedAlerts.Find(diagnosis).Intersect(warnings).Should().HaveCount(isReplaced ? warnings.Length : 0);
-    }
-
-    [Fact]
-    public void Evidence_about_data_replaces_the_steps_that_move_clients_or_start_or_defragment_a_member()
-    {
-        var diagnosis = new Replay(InputRecording.Load("corrupted-key"), scrapeInterval: null).Evaluations
-            .Select(evaluation => evaluation.Diagnosis).First(candidate => candidate.Problem is { IsAboutData: true });
-
-        ExplainedAlerts.Find(diagnosis).Should().Contain(Members.Select(member => ("EtcdWalFsyncSlow", member)))
-            .And.Contain([("EtcdDatabaseFragmented", "m0"), ("EtcdEndpointDown", "m0")]).And.NotContain(("EtcdDiskStalled", "m0"));
-    }
-
-    [Theory]
     [InlineData("compaction")]
     [InlineData("many-clients")]
     [InlineData("open-files-nearly-exhausted")]

@@ -123,10 +123,20 @@ groups:
           group by (${exporter_labels, operation}) (etcd_probe_cluster_success{${probe_selector}} and on (${exporter_labels}) etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1)
         labels:
           reason: misconfigured
+      ## The label has no comma, for the reason given in the next rule.
+      # For annotations: the condition of EtcdDataRolledBack, with the step for alerts whose own step is unsafe after a rollback.
+      - record: etcd:rollback:info
+        expr: |-
+          ${rollbacks}
+        labels:
+          first_step: >-
+            Do not start or change any member until you have followed the runbook EtcdDataRolledBack. The cluster went back to an earlier
+            revision. A member that is down may hold the only copy of the old data. Run etcd-probe-exporter check to find other problems.
       # For annotations: the current diagnosis and first step, from the exporter that ranks its own highest. Rank 6 is evidence that data differs
       # or was lost, which always counts. Any other diagnosis is dropped if its exporter is isolated from a member, or within an hour of a
       # consistency violation, because its step could change a member. The timestamps drop a diagnosis that a newer one has replaced, or that is
-      # over one and a half scrape intervals older than the exporter's last scrape.
+      # over one and a half scrape intervals older than the exporter's last scrape. An exporter that restarted during a rollback does not know of
+      # it, so its diagnosis is dropped too if the step starts or replaces a member.
       #
       # The last operand ends the previous diagnosis with the value 0, because its staleness marker can be lost. vmalert always loses it if a
       # label value contains a comma (stringToLabels in app/vmalert/rule/recording.go).
@@ -140,6 +150,7 @@ groups:
                   unless on (${cluster_labels}) rate(etcd_probe_consistency_violations_total{${probe_selector}}[1h]) > 0
             ) and topk by (${exporter_labels}) (1, timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}))
               unless timestamp(etcd_probe_cluster_diagnosis_rank{${probe_selector}}) ${before_last_scrapes}
+              unless on (${exporter_labels}) (etcd_probe_cluster_diagnosis_unsafe_after_rollback{${probe_selector}} == 1 and on (${cluster_labels}) etcd:rollback:info)
           )) or 0 * max by (${cluster_labels, instance, diagnosis, first_step}) (etcd:diagnosis:info > 0)
             and on (${cluster_labels}) last_over_time(etcd_probe_cluster_incident_open{${probe_selector}}[10m])
       # Pages if no endpoint has acknowledged a write for one probe interval plus timeout.
@@ -398,10 +409,7 @@ groups:
       # On VictoriaMetrics, increase() would count an old rollback again after a gap in the scrapes.
       - alert: EtcdDataRolledBack
         expr: |-
-          max by (${cluster_labels}) (rate(etcd_probe_cluster_rollbacks_total{${probe_selector}}[1h])) > 0
-            or max by (${cluster_labels}) (resets((min without (pod) (
-              etcd_probe_cluster_revision{${probe_selector}} unless on (${exporter_labels}) etcd_probe_cluster_split_brain{${probe_selector},state="confirmed"} == 1
-            ))[1h:15s])) > 0
+          ${rollbacks}
         labels:
           severity: critical
         annotations:
@@ -590,7 +598,7 @@ groups:
           summary: Probed endpoints do not match the etcd member list.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}: {{ $value }}).
-            Do now: Run etcd-probe-exporter check to see which members are affected.
+            Do now: ${explained_step_or}Run etcd-probe-exporter check to see which members are affected.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: start
         first_steps:
@@ -1103,7 +1111,7 @@ groups:
           description: >-
             ${endpoint} {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries behind (threshold
             ${EtcdLearnerLagging.more_than}){{ else }}has been a learner for an hour{{ end }}.
-            Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes.
+            Do now: ${member_step_or}Check that the learner has caught up with the leader, then promote it as the runbook describes.{{ end }}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: start
         first_steps:

@@ -337,7 +337,7 @@ groups:
           summary: etcd database is running out of quota.
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
-            Do now: ${do_now}
+            Do now: ${member_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: free
         first_steps:

@@ -15,6 +15,7 @@ internal static partial class DegradationCauses
         PastTense = "kept electing leaders",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
+        OtherAlerts = [AlertCatalog.TermDivergence],
     };
 
     /// <summary>

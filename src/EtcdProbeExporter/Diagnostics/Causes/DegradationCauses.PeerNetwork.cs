@@ -19,6 +19,7 @@ internal static partial class DegradationCauses
         PastTense = "had a slow or unreliable peer link",
         Specificity = Specificity.Vague,
         Kind = CauseKind.Degradation,
+        OtherAlerts = [AlertCatalog.SnapshotSendFailing],
     };
 
     /// <summary>Finds the members whose own link is at fault.</summary>

@@ -103,6 +103,7 @@ internal static partial class EndpointCauses
                 && endpoint.Probes.Storage?.Samples is [var previous, var current]
                 && !current.HasReceivedHeartbeatsSince(previous, leader.MemberId),
             Symptom = SymptomKind.BriefOutage,
+            OtherAlerts = [AlertCatalog.TermDivergence],
         };
 
     // A partition and a disk that stalled during an election look the same without the member's metrics.
