@@ -12,6 +12,7 @@ public static class GeneratedFiles
         .. AlertCatalog.Files.Select(
             file => new GeneratedFile($"rules/{file.Name}", () => RuleGenerator.GenerateFile(file, RuleValues.Default))),
         new("rules/prometheusrule.yaml", () => RuleGenerator.GenerateManifest(RuleValues.Default)),
+        new("rules/etcd.tmpl", NotificationTemplate.Generate),
         new("rules/runbooks/ShellFunctions.md", ShellFunctionsPage.Generate),
 
         new("docs/causes.md", CauseReference.Generate),
