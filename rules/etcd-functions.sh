@@ -198,8 +198,8 @@ etcd_ready() {
 # etcd_utl ARGUMENT...: runs etcdutl, or etcdctl on a node without it.
 etcd_utl() { "$(command -v etcdutl || echo etcdctl)" "$@"; }
 
-# etcd_file_revision FILE: prints the revision of a snapshot, or of a stopped member's database.
-etcd_file_revision() { etcd_utl snapshot status "$1" -w json | grep -oP '"revision":\K\d+' || fail "cannot read $1"; }
+# etcd_file_status FILE revision|totalKey: prints that field of the status of a snapshot, or of a stopped member's database.
+etcd_file_status() { etcd_utl snapshot status "$1" -w json | grep -oP '"'"$2"'":\K\d+' || fail "cannot read $1"; }
 
 # etcd_scan FILE key|revision: prints that field, followed by NUL, for each stored put outside the probes' prefix.
 # etcdutl cannot list keys, so this matches the protobuf fields of a KeyValue (api/mvccpb/kv.proto in etcd), which follow the zeros of
@@ -223,15 +223,25 @@ etcd_last_put() {
     END { printf "%.0f\n", highest }'
 }
 
-# etcd_inspect FILE: describes a snapshot, or a stopped member's database. Fails if it has only the probes' keys.
+# etcd_scan_count FILE: prints the number of distinct keys that etcd_scan finds.
+etcd_scan_count() { etcd_scan "$1" key | LC_ALL=C sort -zu | tr -cd '\0' | wc -c; }
+
+# etcd_inspect FILE: describes a snapshot, or a stopped member's database. Fails if it has only the probes' keys, or lost nearly all others.
+# The scan also finds keys in free pages, so etcd's own count limits it. Before 3.6, that count includes old revisions and some metadata.
 etcd_inspect() {
-  local revision keys
+  local revision total found probes keys
   etcd_check_tools || return
   [ -s "$1" ] || fail "$1 is missing or empty" || return
-  revision=$(etcd_file_revision "$1") || return
-  keys=$(etcd_scan "$1" key | LC_ALL=C sort -zu | tr -cd '\0' | wc -c)
+  revision=$(etcd_file_status "$1" revision) || return
+  total=$(etcd_file_status "$1" totalKey) || return
+  found=$(etcd_scan_count "$1")
+  probes=$(($(KEY_PREFIX=/none/ etcd_scan_count "$1") - found))
+  keys=$((total > probes ? total - probes : 0))
+  ((keys <= found)) || keys=$found
   echo "$1: revision $revision, about $keys application keys, last application put at revision $(etcd_last_put "$1")"
-  ((keys > 0)) || fail "$1 has no keys other than the probes'"
+  ((found > 0)) || fail "$1 has no keys other than the probes'" || return
+  ((keys * 10 >= found)) || [ "${EXPECTED_KEYS:-}" = "$keys" ] ||
+    fail "$1 was saved after about $((found - keys)) keys were deleted. Choose an older file. If the deletion was intended, set EXPECTED_KEYS=$keys"
 }
 
 # Fails if this node has application data that is newer than the cluster, which has then lost that data.
@@ -440,7 +450,7 @@ etcd_restore() (
 # Checks that this node's member serves the data of SNAPSHOT and accepts a write, for which it grants a short lease.
 etcd_verify_restore() (
   etcd_find || return
-  saved=$(etcd_file_revision "$SNAPSHOT") || return
+  saved=$(etcd_file_status "$SNAPSHOT" revision) || return
   retry etcd_ready || return
   declare -x ETCDCTL_ENDPOINTS=$url
   revision=$(etcd_field Revision health) || return

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Harness.Nodes;
 using EtcdProbeExporter.IntegrationTests.Support;
@@ -24,6 +25,26 @@ public sealed class RunbookRollbackTests
         await cluster.PasteAsync(node, NameSnapshot, RestoreVariables, OnlyMember, Restore).StopsAsync("no keys other than the probes'");
 
         (await node.RunAsync("ls /var/lib/etcd/default")).Should().Be("member\n");
+    }
+
+    [NodeFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Snapshot_from_after_a_mass_deletion_passes_only_if_the_deletion_is_confirmed()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync($"""
+            for i in $(seq 8); do (echo; printf "put /app/$i/%s value\n" $(seq 128); echo; echo) | etcdctl txn; done
+            etcdctl put /etcd-probe/cluster value
+            {Save}
+            """);
+        (await cluster.PasteAsync(node, InspectSnapshot).SucceedsAsync()).Should().MatchRegex(@"about 102\d application keys");
+        await node.RunAsync($"etcdctl del --prefix /app/; etcdctl put /etcd-probe/cluster value; etcdctl compaction --physical 12; {Save}");
+
+        var output = await cluster.PasteAsync(node, InspectSnapshot).StopsAsync("keys were deleted");
+
+        var confirmation = Regex.Match(output, @"EXPECTED_KEYS=\d\d?\b").Value;
+        await cluster.PasteAsync(node, confirmation, InspectSnapshot).SucceedsAsync();
     }
 
     [NodeFact]
