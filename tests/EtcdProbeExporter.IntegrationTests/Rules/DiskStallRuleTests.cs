@@ -79,6 +79,23 @@ public sealed class DiskStallRuleTests
         }
     }
 
+    /// <summary>Remote write delivers the buckets of one scrape separately, and a new relabeling rule can drop one.</summary>
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData(1)]
+    [InlineData(20)]
+    public async Task Missing_samples_of_the_highest_bucket_are_no_stall(int missing)
+    {
+        var series = CreateHistogram(Fsyncs, 100, FastSeconds, 0).Select(one => one.Name.Contains("8.192", StringComparison.Ordinal)
+            ? one with { Values = [.. one.Values.Select((value, scrape) => scrape >= 28 && scrape < 28 + missing ? "_" : value)] }
+            : one).ToList();
+
+        foreach (var rules in BothSets)
+        {
+            (await RecordingReplay.RunAsync(series, History + Recording.FaultAt + FaultLength, [rules], History))
+                .Should().NotContain(alert => alert.Name == "EtcdWalFsyncStalled", rules);
+        }
+    }
+
     private static async Task<List<FiredAlert>> FindPagesAsync(IEnumerable<RecordedSeries> series, string rules) =>
         [.. (await RecordingReplay.RunAsync(series, History + Recording.FaultAt + FaultLength, [rules], History)).Where(a => a.Pages)];
 
