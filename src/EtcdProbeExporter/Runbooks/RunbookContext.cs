@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -23,7 +24,7 @@ internal sealed record RunbookContext
     /// <summary>The candidate cluster names when <see cref="Cluster"/> is null.</summary>
     public IReadOnlyList<string> Choices { get => field ?? []; init; } = [];
 
-    /// <summary>All endpoints, in etcdctl's format.</summary>
+    /// <summary>The members' addresses, in etcdctl's format.</summary>
     public IReadOnlyList<string> Endpoints { get => field ?? []; init; } = [];
 
     /// <summary>The endpoint to take a snapshot from. If health is known, it is a responding member with the most recent data.</summary>
@@ -107,7 +108,7 @@ internal sealed record RunbookContext
         var context = new RunbookContext
         {
             Cluster = state.Name,
-            Endpoints = [.. state.Endpoints.Select(e => FormatAddress(e.Probes.Address))],
+            Endpoints = GetMemberAddresses(state),
             User = state.Access.User,
             KeyPrefix = state.Access.KeyPrefix,
             One = FindSnapshotSource(state),
@@ -136,8 +137,40 @@ internal sealed record RunbookContext
         HasUsers = HasUsers || cluster.Auth is not null,
     };
 
+    /// <summary>
+    /// A command that is sent to a load balancer reaches an arbitrary member, so the members' own addresses replace it. The list is empty
+    /// unless every member has one, because the reader would not notice an omitted member.
+    /// </summary>
+    private static List<string> GetMemberAddresses(ClusterState state)
+    {
+        var direct = state.Endpoints.Where(e => !UnreachableStep.IsProxy(e, state)).Select(e => FormatAddress(e.Probes.Address)).ToList();
+        if (direct.Count == state.Endpoints.Count || state.View.MemberList is not { } members)
+        {
+            return direct;
+        }
+
+        var addresses = members.Select(member => FindAddress(member, state)).ToList();
+        return addresses.Contains("") ? [] : [.. direct.Union(addresses)];
+    }
+
+    /// <summary>Returns the address at which the member is probed, or else one that it alone advertises. Empty if there is none.</summary>
+    private static string FindAddress(ClusterMember member, ClusterState state)
+    {
+        var probed = state.Endpoints.FirstOrDefault(e => IsMember(e, state) && state.View.FindMember(e.Probes)?.Id == member.Id);
+        if (probed is not null)
+        {
+            return FormatAddress(probed.Probes.Address);
+        }
+
+        var othersUrls = state.View.MemberList!.Where(other => other.Id != member.Id).SelectMany(other => other.ClientUrls);
+        return member.ClientUrls.Except(othersUrls).FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url)) ?? "";
+    }
+
+    private static bool IsMember(EndpointHealth endpoint, ClusterState state) =>
+        endpoint.Probes.Kind is null or EndpointKind.Member && !UnreachableStep.IsProxy(endpoint, state);
+
     private static string? FindSnapshotSource(ClusterState state) => state.Endpoints
-        .Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
+        .Where(e => e.Probes.Status is not null && IsMember(e, state))
         .OrderByDescending(e => e.IsHealthy)
         .ThenByDescending(e => e.Probes.Status!.RaftIndex)
         .Select(e => FormatAddress(e.Probes.Address))
@@ -199,12 +232,9 @@ internal sealed record RunbookContext
             return [];
         }
 
-        var probedAddresses = state.Endpoints.Select(e => e.Probes).Where(p => p.Kind is null or EndpointKind.Member)
-            .ToLookup(p => view.FindMember(p)?.Id, p => FormatAddress(p.Address));
-        var members = list.OrderBy(m => m.Id == leader.MemberId).Select(m => new RunbookMember(
-            probedAddresses[m.Id].FirstOrDefault() ?? m.ClientUrls.FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url)) ?? "",
-            m.Name,
-            m.Id == leader.MemberId)).ToList();
+        var members = list.OrderBy(m => m.Id == leader.MemberId)
+            .Select(m => new RunbookMember(FindAddress(m, state), m.Name, m.Id == leader.MemberId))
+            .ToList();
         return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
     }
 

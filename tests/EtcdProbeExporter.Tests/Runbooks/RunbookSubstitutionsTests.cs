@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -66,6 +67,21 @@ public sealed class RunbookSubstitutionsTests
     [Fact]
     public void Context_lists_the_members_with_the_leader_last() => Context.Order.Should().Equal(
         new RunbookMember("m1:2379", "m1", false), new RunbookMember("m3:2379", "m3", false), new RunbookMember("m2:2379", "m2", true));
+
+    [Theory]
+    [InlineData("http://{0}.etcd:2379", "export ETCDCTL_ENDPOINTS=http://m1.etcd:2379,http://m2.etcd:2379,http://m3.etcd:2379")]
+    [InlineData("http://m1:2379", "# " + ExportEndpointsLine)]
+    public void Load_balancer_is_replaced_by_the_addresses_that_only_one_member_advertises(string clientUrl, string expected)
+    {
+        var balancer = TestClusters.Healthy().Endpoints[0].Probes with { Kind = EndpointKind.Gateway };
+        var members = balancer.Members!.Select(m => m with { ClientUrls = [clientUrl.Replace("{0}", m.Name, StringComparison.Ordinal)] });
+        var state = TestClusters.CreateState([balancer with { Members = [.. members] }]);
+
+        var context = RunbookContext.FromDiagnosis(Diagnosis.Diagnose(state), null, null, null);
+
+        new RunbookSubstitutions(context).ExpandCommand(ExportEndpointsLine).Should().Equal(expected);
+        context.Order.Should().NotContain(member => member.Address == "http://m1:2379");
+    }
 
     [Fact]
     public void Initial_cluster_omits_a_member_that_is_down_and_keeps_one_that_is_not_probed()

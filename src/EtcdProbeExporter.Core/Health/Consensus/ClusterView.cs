@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -23,6 +24,12 @@ internal sealed record ClusterView
     /// The member list that most endpoints report, or the last known list if none reports one. Null if no list has ever been reported.
     /// </summary>
     public required IReadOnlyList<ClusterMember>? MemberList { get; init; }
+
+    /// <summary>When an endpoint last responded to a request for the member list, or null if none has.</summary>
+    public Instant? MemberListReceivedAt { get; init; }
+
+    /// <summary>The member that each endpoint reached last, even if it no longer responds.</summary>
+    public IReadOnlyList<ulong> ReachedMemberIds { get; init; } = [];
 
     /// <summary>The number of distinct member lists, compared by IDs, roles and client URLs.</summary>
     public required int DistinctMemberListCount { get; init; }
@@ -134,6 +141,8 @@ internal sealed record ClusterView
             MainClusterId = mainClusterId,
             Members = members,
             MemberList = list,
+            MemberListReceivedAt = mainEndpoints.Max(e => e.Probes.MemberListReceivedAt),
+            ReachedMemberIds = [.. endpoints.Select(e => e.Probes.LastMemberId).OfType<ulong>()],
             DistinctMemberListCount = distinctListCount,
             Leader = leader,
             HasLeader = hasLeader,

@@ -39,6 +39,7 @@ internal sealed class ConsistencyChecker
     private AcknowledgedWrites _writes = new();
     private IReadOnlyList<ClusterMember>? _memberList;
     private ulong? _clusterId;
+    private LastWriter _lastWriter;
     private ulong _acknowledgedTerm;
     private int _evaluationsWithoutStatus;
     private bool _hasMemberGoneBack;
@@ -54,6 +55,11 @@ internal sealed class ConsistencyChecker
         if (!IsThisCluster(response.ClusterId))
         {
             return;
+        }
+
+        if (response.Revision > _writes.GetHighestRevisionAt(at))
+        {
+            _lastWriter = new LastWriter(response.MemberId, _memberList);
         }
 
         _writes.Add(at, response.Revision);
@@ -90,7 +96,8 @@ internal sealed class ConsistencyChecker
         }
 
         var change = new SnapshotRestore(_acknowledgedTerm, response.Term, _writes.GetHighestRevisionAt(sentAt), response.Revision);
-        _pendingViolations.Add(new PendingViolation(violation, receivedAt, response.MemberId, change.IsRollback ? change : null));
+        var rollback = change.IsRollback ? change : null;
+        _pendingViolations.Add(new PendingViolation(violation, receivedAt, response.MemberId, rollback, _lastWriter));
     }
 
     /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
@@ -194,11 +201,15 @@ internal sealed class ConsistencyChecker
     }
 
     /// <summary>
-    /// Whether every member has been sampled since a stale read, and none confirms it. This needs no earlier sample of the members, whose
-    /// IDs and permissions can be lost with the data.
+    /// Whether every member that responds has been sampled since a stale read, and nothing confirms it. This needs no earlier sample of the
+    /// members, whose IDs and permissions can be lost with the data.
     /// </summary>
-    private static bool IsMissingEverywhere(PendingViolation pending, ClusterView view) =>
-        view.Members.All(sample => sample.SentAt >= pending.DetectedAt && !pending.IsConfirmedBy(sample));
+    private static bool IsMissingEverywhere(PendingViolation pending, ClusterView view)
+    {
+        // After a load balancer has moved, the member list is still that of the previous member.
+        var awaitsMemberList = pending.Writer.IsOutOfSight(view) && view.MemberListReceivedAt < pending.DetectedAt;
+        return !awaitsMemberList && view.Members.All(sample => sample.SentAt >= pending.DetectedAt) && !pending.IsConfirmedBy(view);
+    }
 
     /// <summary>
     /// Whether the read only missed the writes of another side, which has now stopped. That is how a split brain is repaired, and the
@@ -274,10 +285,10 @@ internal sealed class ConsistencyChecker
     // the gap spans many evaluations.
     private static bool IsApplying(MemberStatus status) => status.RaftIndex > status.RaftAppliedIndex;
 
-    /// <summary>Removes and returns the pending violations that a sample confirms.</summary>
+    /// <summary>Removes and returns the pending violations that the view confirms.</summary>
     private List<ConsistencyViolation> TakeConfirmedViolations(ClusterView view)
     {
-        var confirmed = _pendingViolations.Where(s => view.Members.Any(s.IsConfirmedBy)).ToList();
+        var confirmed = _pendingViolations.Where(s => s.IsConfirmedBy(view)).ToList();
         confirmed.ForEach(s => _pendingViolations.Remove(s));
         _divergedMembers.UnionWith(confirmed.Where(s => s.Rollback is not null).Select(s => s.MemberId));
         return [.. confirmed.Select(s => s.Violation)];
@@ -287,9 +298,13 @@ internal sealed class ConsistencyChecker
 
     /// <param name="MemberId">The member that served the read.</param>
     /// <param name="Rollback">What a stale read means if no other member has the missed revision. Null for any other violation.</param>
-    private sealed record PendingViolation(ConsistencyViolation Violation, Instant DetectedAt, ulong MemberId, SnapshotRestore? Rollback)
+    private sealed record PendingViolation(
+        ConsistencyViolation Violation, Instant DetectedAt, ulong MemberId, SnapshotRestore? Rollback, LastWriter Writer)
     {
-        public bool IsConfirmedBy(StatusSample sample)
+        public bool IsConfirmedBy(ClusterView view) =>
+            view.Members.Any(IsConfirmedBy) || (Rollback is not null && Writer.IsLeftBehindBy(MemberId, Rollback.TermAfter, view));
+
+        private bool IsConfirmedBy(StatusSample sample)
         {
             if (sample.SentAt < DetectedAt)
             {

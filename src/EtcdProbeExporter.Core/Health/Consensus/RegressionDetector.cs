@@ -80,6 +80,7 @@ internal sealed class RegressionDetector
             return (CreateRestore(), violations);
         }
 
+        ForgetRemovedMembers(view);
         return (null, violations);
     }
 
@@ -104,6 +105,20 @@ internal sealed class RegressionDetector
         var revisionDelta = current.Revision - previous.Revision;
         var hasDecreased = current.Term < previous.Term || indexDelta < 0 || revisionDelta < 0;
         return hasDecreased || revisionDelta - indexDelta > RevisionBumpThreshold;
+    }
+
+    /// <summary>If a load balancer reaches a removed member again, its new log says nothing about the cluster that it left.</summary>
+    private void ForgetRemovedMembers(ClusterView view)
+    {
+        if (view.MemberList is not { } list || IsUndecided)
+        {
+            return;
+        }
+
+        foreach (var id in _baselines.Keys.Except(list.Select(member => member.Id)).Except(view.ReachedMemberIds).ToList())
+        {
+            _baselines.Remove(id);
+        }
     }
 
     private bool ContinuesOldLog(StatusSample sample)
