@@ -14,7 +14,7 @@ set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
 require_dotnet
-"$root/eng/fetch-tools.sh" etcd-3.5
+"$root/eng/tools/fetch-tools.sh" etcd-3.5
 work=$(mktemp -d)
 cleanup() {
   for revision in "$@"; do git -C "$root" worktree remove --force "$work/$revision.source" 2>/dev/null || true; done

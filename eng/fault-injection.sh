@@ -27,7 +27,7 @@ done
 require_dotnet
 runner=$root/tests/EtcdProbeExporter.FaultInjection/bin/Release/net10.0/EtcdProbeExporter.FaultInjection.dll
 if [ -z "${FAULT_INJECTION_SKIP_BUILD:-}" ]; then
-  "$root/eng/install-test-tools.sh" 3.4 3.5-root >&2
+  "$root/eng/tools/install-test-tools.sh" 3.4 3.5-root >&2
   install_packages faketime:faketime >&2 || warn "the fault that steps the clock will be skipped"
   log_step "building" >&2
   dotnet build "$root/tests/EtcdProbeExporter.FaultInjection" -c Release -v quiet >&2

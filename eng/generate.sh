@@ -11,7 +11,7 @@ case $* in
 esac
 require_dotnet
 cd "$root"
-[ -x artifacts/helm/helm ] || command -v helm >/dev/null || die "helm not found; run ./eng/install-test-tools.sh"
+[ -x artifacts/helm/helm ] || command -v helm >/dev/null || die "helm not found; run ./eng/tools/install-test-tools.sh"
 
 # The lock files contain the versions of the NuGet packages and of the projects.
 dotnet restore EtcdProbeExporter.sln --force-evaluate -v quiet

@@ -1,4 +1,4 @@
-# Helper functions for the scripts in this directory. Source this file instead of running it.
+# Helper functions for the scripts in eng/. Source this file instead of running it.
 # shellcheck shell=bash
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -76,10 +76,10 @@ install_packages() {
 kubernetes=$root/artifacts/kubernetes
 PATH=$kubernetes/bin:$root/artifacts/prometheus/usr/bin:$root/artifacts/alertmanager/bin:$PATH:$root/artifacts/system/launchers
 
-# use_etcd: puts etcd 3.5 first on PATH. Returns the exit code of eng/fetch-tools.sh.
+# use_etcd: puts etcd 3.5 first on PATH. Returns the exit code of eng/tools/fetch-tools.sh.
 use_etcd() {
   PATH=$root/artifacts/etcd-3.5/usr/bin:$PATH
-  "$root/eng/fetch-tools.sh" etcd-3.5
+  "$root/eng/tools/fetch-tools.sh" etcd-3.5
 }
 
 require_dotnet() {

@@ -30,7 +30,7 @@ wants() { [[ -z $kinds || "$kinds " == *" $1 "* ]]; }
 mkdir -p "$output_dir"
 out=$(cd "$output_dir" && pwd)
 name=etcd-probe-exporter
-version=$("$root/eng/version.sh")
+version=$("$root/eng/release/version.sh")
 # Makes the build reproducible. dpkg-deb also reads this variable (reproducible-builds.org).
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || date +%s)}
 export SOURCE_DATE_EPOCH

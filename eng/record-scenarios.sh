@@ -15,7 +15,7 @@ dotnet build tests/EtcdProbeExporter.Recorder -c Release -v quiet
 recorder=tests/EtcdProbeExporter.Recorder/bin/Release/net10.0/EtcdProbeExporter.Recorder.dll
 [ "${1:-}" != --replay ] || exec dotnet "$recorder" "$@"
 
-eng/install-test-tools.sh 3.4 3.5-root
+eng/tools/install-test-tools.sh 3.4 3.5-root
 if [ -z "${EXPORTER_PROGRAM:-}" ]; then
   # Dozens of exporters run at once, and the native binary starts without compiling.
   eng/publish.sh artifacts/program

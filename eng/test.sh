@@ -57,7 +57,7 @@ case $mode in
 esac
 dotnet build "${build[@]}" -c Release -v quiet -nodeReuse:false &
 build_pid=$!
-"$root/eng/install-test-tools.sh" "${tools[@]}" # Runs in the foreground because sudo may prompt for a password.
+"$root/eng/tools/install-test-tools.sh" "${tools[@]}" # Runs in the foreground because sudo may prompt for a password.
 with_progress building wait "$build_pid"
 
 failed=0

@@ -28,7 +28,7 @@ jobs:
       - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
-      - run: ./eng/lint.sh
+      - run: ./eng/checks/lint.sh
       - run: sudo --preserve-env env "PATH=$PATH" HOME=/root ./eng/test.sh
       - if: failure()
         uses: actions/upload-artifact@v7

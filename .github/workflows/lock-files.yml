@@ -1,5 +1,6 @@
 # Completes Dependabot's NuGet pull requests. Only "dotnet restore --force-evaluate" updates the lock files here (see Directory.Build.props).
-# Not every version of Dependabot runs it (dependabot-core, LockFileUpdater.cs), and eng/lint.sh fails with NU1004 on an outdated lock file.
+# Not every version of Dependabot runs it (dependabot-core, LockFileUpdater.cs), and eng/checks/lint.sh fails with NU1004 on an outdated
+# lock file.
 name: Lock files
 
 on:

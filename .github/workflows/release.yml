@@ -25,7 +25,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: ./eng/release.sh check "$GITHUB_REF_NAME"
+      - run: ./eng/release/release.sh check "$GITHUB_REF_NAME"
 
   test:
     needs: check
@@ -49,7 +49,7 @@ jobs:
       - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
-      - run: ./eng/release.sh build
+      - run: ./eng/release/release.sh build
       - uses: actions/upload-artifact@v7
         with:
           name: packages
@@ -87,7 +87,7 @@ jobs:
         with:
           user: ${{ vars.NUGET_USER }}
       - id: push
-        run: ./eng/release.sh push >>"$GITHUB_OUTPUT"
+        run: ./eng/release/release.sh push >>"$GITHUB_OUTPUT"
         env:
           REGISTRY_USER: ${{ github.actor }}
           REGISTRY_PASSWORD: ${{ github.token }}
@@ -108,7 +108,7 @@ jobs:
         with:
           subject-name: ${{ steps.push.outputs.chart }}
           subject-digest: ${{ steps.push.outputs.chart_digest }}
-      - run: ./eng/release.sh publish
+      - run: ./eng/release/release.sh publish
         env:
           GH_TOKEN: ${{ github.token }}
           NUGET_API_KEY: ${{ steps.nuget.outputs.NUGET_API_KEY }}

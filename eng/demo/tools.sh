@@ -21,7 +21,7 @@ obtain_tools() {
   local packages=(curl:curl) missing
   [[ $fault != *-disk* ]] || packages+=(strace:strace)
   [ -z "$prometheus" ] || packages+=(jq:jq perl-base:perl)
-  download "$root/eng/unpack-packages.sh" "${packages[@]}"
+  download "$root/eng/tools/unpack-packages.sh" "${packages[@]}"
   mapfile -t missing < <(missing_packages "${packages[@]}" util-linux:setsid)
   [ ${#missing[@]} = 0 ] || die "install these packages, and run the demo again: ${missing[*]}"
 
@@ -29,8 +29,8 @@ obtain_tools() {
   require_version etcd 3.5
   [ -n "$prometheus" ] || return 0
 
-  download "$root/eng/fetch-tools.sh" prometheus
+  download "$root/eng/tools/fetch-tools.sh" prometheus
   require_version prometheus 2.42
-  download "$root/eng/fetch-alertmanager.sh"
+  download "$root/eng/tools/fetch-alertmanager.sh"
   alertmanager=$(type -P prometheus-alertmanager || type -P alertmanager || true)
 }

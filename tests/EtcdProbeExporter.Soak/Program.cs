@@ -7,7 +7,7 @@ if (args.Length is 0 or > 2
     || !int.TryParse(args[0], CultureInfo.InvariantCulture, out var minutes) || minutes is <= 0 or > 10_000
     || (args.Length == 2 && !int.TryParse(args[1], CultureInfo.InvariantCulture, out seed)))
 {
-    await Console.Error.WriteLineAsync("usage: ./eng/soak.sh MINUTES [SEED]");
+    await Console.Error.WriteLineAsync("usage: ./eng/checks/soak.sh MINUTES [SEED]");
     return 2;
 }
 

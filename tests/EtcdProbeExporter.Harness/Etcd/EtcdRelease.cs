@@ -18,7 +18,7 @@ public sealed partial record EtcdRelease(string Name, string Etcd, string Etcdct
         .Select(f => Path.Combine(f, Kine)).FirstOrDefault(File.Exists);
 
     /// <summary>
-    /// The installed releases: those that eng/install-test-tools.sh unpacks, those in ETCD_RELEASES, and the system's. The variable is a
+    /// The installed releases: those from eng/tools/install-test-tools.sh, those in ETCD_RELEASES, and the system's. The variable is a
     /// colon-separated list of directories that contain etcd and etcdctl, either directly or in subdirectories.
     /// </summary>
     public static IReadOnlyList<EtcdRelease> All { get; } = Discover();
@@ -36,7 +36,7 @@ public sealed partial record EtcdRelease(string Name, string Etcd, string Etcdct
 
     public static EtcdRelease Get(string name) => All.FirstOrDefault(r => r.Name == name)
         ?? throw new InvalidOperationException(
-            $"etcd {name} is not installed: run ./eng/install-test-tools.sh, or add its directory to ETCD_RELEASES");
+            $"etcd {name} is not installed: run ./eng/tools/install-test-tools.sh, or add its directory to ETCD_RELEASES");
 
     public override string ToString() => "etcd " + Name;
 

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Harness.Kubernetes;
 
-/// <summary>Locates the Kubernetes binaries that eng/install-test-tools.sh installs for a full test run.</summary>
+/// <summary>Locates the Kubernetes binaries that eng/tools/install-test-tools.sh installs for a full test run.</summary>
 internal static class KubernetesTools
 {
     public static string ApiServer => GetPath("kube-apiserver");

@@ -6,16 +6,16 @@ internal static class Tools
     /// <summary>Prometheus 3, which is tested in addition to the oldest supported Prometheus.</summary>
     public const string NewerPrometheus = "prometheus-new";
 
-    /// <summary>The promtool of the oldest supported Prometheus, as pinned in eng/tools.txt.</summary>
+    /// <summary>The promtool of the oldest supported Prometheus, as pinned in eng/tools/tools.txt.</summary>
     public const string OldestPromtool = "promtool-old";
 
-    /// <summary>The promtool of Prometheus 3, as pinned in eng/tools.txt.</summary>
+    /// <summary>The promtool of Prometheus 3, as pinned in eng/tools/tools.txt.</summary>
     public const string NewestPromtool = "promtool-new";
 
     /// <summary>The name of the installed browser. GitHub's runners have Chrome, and Debian has Chromium.</summary>
     public static string Browser => Find("google-chrome") is null ? "chromium" : "google-chrome";
 
-    /// <summary>The directory in which eng/unpack-packages.sh puts the distribution's tools that are not installed.</summary>
+    /// <summary>The directory in which eng/tools/unpack-packages.sh puts the distribution's tools that are not installed.</summary>
     public static string UnpackedSystem => GetArtifactPath("system");
 
     /// <summary>The PATH of child processes. Like that of eng/lib.sh, it includes the downloaded tools.</summary>
@@ -32,7 +32,7 @@ internal static class Tools
         .Select(directory => Path.Combine(directory, tool))
         .FirstOrDefault(File.Exists);
 
-    /// <summary>Returns the path of a Prometheus or VictoriaMetrics binary that eng/install-test-tools.sh unpacks.</summary>
+    /// <summary>Returns the path of a Prometheus or VictoriaMetrics binary that eng/tools/install-test-tools.sh unpacks.</summary>
     public static string GetUnpackedPath(string tool) => GetArtifactPath(tool switch
     {
         OldestPromtool => "prometheus/usr/bin/promtool",

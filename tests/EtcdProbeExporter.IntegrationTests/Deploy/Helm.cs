@@ -9,7 +9,7 @@ internal static class Helm
 {
     public static readonly string ChartDirectory = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
-    /// <summary>The path where eng/install-test-tools.sh installs helm, which no distribution packages.</summary>
+    /// <summary>The path where eng/tools/install-test-tools.sh installs helm, which no distribution packages.</summary>
     private static readonly string InstalledPath = Path.Combine(Repository.Root, "artifacts/helm/helm");
 
     private static readonly string? Binary = File.Exists(InstalledPath) ? InstalledPath : Tools.Find("helm");

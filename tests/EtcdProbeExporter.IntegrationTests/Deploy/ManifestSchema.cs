@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.IntegrationTests.Deploy;
 
 /// <summary>
 /// Finds errors that the Kubernetes API server would reject: unknown kinds, unknown or missing fields, and values of the wrong type.
-/// eng/manifest-schema.sh generates the schema and documents its notation.
+/// eng/checks/manifest-schema.sh generates the schema and documents its notation.
 /// </summary>
 internal static class ManifestSchema
 {

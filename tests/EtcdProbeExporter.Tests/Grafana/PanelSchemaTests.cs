@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Tests.Grafana;
 
 /// <summary>
 /// Checks every panel property and value against Grafana's schema. Grafana ignores unknown properties, so a misspelled option silently
-/// changes how a panel looks. eng/panel-schema.sh generates the schema.
+/// changes how a panel looks. eng/checks/panel-schema.sh generates the schema.
 /// </summary>
 public sealed class PanelSchemaTests
 {

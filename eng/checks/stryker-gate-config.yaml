@@ -1,4 +1,4 @@
-# Stryker mutates one project per run. See eng/mutation.sh and stryker-config.yaml.
+# Stryker mutates one project per run. See eng/checks/mutation.sh and stryker-config.yaml.
 # Stryker skips a whole method if a mutant leaves a pattern variable unassigned in a later statement. Its log then says "Safe Mode".
 stryker-config:
   project: EtcdProbeExporter.csproj

@@ -2,9 +2,9 @@
 # Generates tests/EtcdProbeExporter.IntegrationTests/Deploy/manifest-schema.json, which lists the fields, types and required fields of the object
 # kinds in deploy/kubernetes. The source is the npm packages kubernetes-models and @kubernetes-models/prometheus-operator.
 # Run it after using a new kind or field. It requires Node.js; the tests only read the generated file.
-#   ./eng/manifest-schema.sh [VERSION]    VERSION is that of @kubernetes-models/prometheus-operator
+#   ./eng/checks/manifest-schema.sh [VERSION]    VERSION is that of @kubernetes-models/prometheus-operator
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 command -v npm >/dev/null || die "npm is required"
 
 work=$(mktemp -d)

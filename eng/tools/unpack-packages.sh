@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Provides tools of this Debian or Ubuntu release without installing them, so it needs no root and adds no service or user.
-#   ./eng/unpack-packages.sh PACKAGE:COMMAND...
+#   ./eng/tools/unpack-packages.sh PACKAGE:COMMAND...
 # For each missing COMMAND, it unpacks PACKAGE and its missing dependencies into artifacts/system, and writes a launcher that eng/lib.sh
 # has on PATH. Exits with code 2 if a package is unavailable.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 mapfile -t missing < <(missing_packages "$@" | sort -u)
 [ ${#missing[@]} -gt 0 ] || exit 0

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Obtains the tools of the quick test run on Debian or Ubuntu, without root. The tools that eng/tools.txt pins and the distribution's
+# Obtains the tools of the quick test run on Debian or Ubuntu, without root. The tools that eng/tools/tools.txt pins and the distribution's
 # missing ones all go into artifacts/. Only the full run installs anything on the system: git, faketime and a C compiler.
-#   ./eng/install-test-tools.sh --all             also obtain the tools of the full run; TEST_ALL=true has the same effect
-#   ./eng/install-test-tools.sh ... RELEASE...    also obtain these etcd releases, such as 3.7, unless ETCD_RELEASES provides them
+#   ./eng/tools/install-test-tools.sh --all             also obtain the tools of the full run; TEST_ALL=true has the same effect
+#   ./eng/tools/install-test-tools.sh ... RELEASE...    also obtain these etcd releases, such as 3.7, unless ETCD_RELEASES provides them
 # If a tool cannot be obtained, its tests are skipped. With CI=true, or for a named RELEASE, that is an error.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 # Lists what ETCD_RELEASES provides. Like the tests, it searches each directory and its direct subdirectories.
 provided=()
@@ -52,7 +52,7 @@ allow_skipping() {
 # obtain SCRIPT [ARG...]: runs a script of this directory that exits with code 2 if a tool is unavailable.
 obtain() {
   local code=0
-  with_progress downloading "$root/eng/$1" "${@:2}" || code=$?
+  with_progress downloading "$root/eng/tools/$1" "${@:2}" || code=$?
   case $code in
     0) ;;
     2) allow_skipping ;;
@@ -61,7 +61,7 @@ obtain() {
 }
 install_packages "${installed[@]}" || allow_skipping
 obtain unpack-packages.sh "${unpacked[@]}"
-[ ${#required[@]} = 0 ] || with_progress downloading "$root/eng/fetch-tools.sh" "${required[@]}"
+[ ${#required[@]} = 0 ] || with_progress downloading "$root/eng/tools/fetch-tools.sh" "${required[@]}"
 obtain fetch-tools.sh "${optional[@]}"
 obtain fetch-alertmanager.sh
 # The API server tests look for helm next to kubectl.

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
 # The steps of .github/workflows/release.yml, in order. The artifacts are in the directory packages.
-#   ./eng/release.sh check TAG    checks that TAG names the version, and that the changelog has a section for it
-#   ./eng/release.sh build        builds and tests the packages; requires root and Debian 12
-#   ./eng/release.sh push         builds the image, pushes it and the chart, and prints their names and digests as KEY=VALUE lines
-#   ./eng/release.sh publish      creates the GitHub release, and pushes the .NET tool to nuget.org if NUGET_API_KEY is set
+#   ./eng/release/release.sh check TAG    checks that TAG names the version, and that the changelog has a section for it
+#   ./eng/release/release.sh build        builds and tests the packages; requires root and Debian 12
+#   ./eng/release/release.sh push         builds the image, pushes it and the chart, and prints their names and digests as KEY=VALUE lines
+#   ./eng/release/release.sh publish      creates the GitHub release, and pushes the .NET tool to nuget.org if NUGET_API_KEY is set
 # build and push need REGISTRY, as in ghcr.io/OWNER. push also needs podman, helm, REGISTRY_USER and REGISTRY_PASSWORD. publish needs gh.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 cd "$root"
 name=etcd-probe-exporter
-version=$(eng/version.sh)
+version=$(eng/release/version.sh)
 [ -z "${REGISTRY:-}" ] || export REGISTRY=${REGISTRY,,} # A GitHub account name can have capital letters, but an image name cannot.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -28,7 +28,7 @@ build() {
   # This verifies the hashes of the NuGet packages, which the builds then take from the cache.
   dotnet restore EtcdProbeExporter.sln --locked-mode -v quiet
   eng/package.sh
-  eng/test-packages.sh packages
+  eng/release/test-packages.sh packages
 }
 
 push() {
@@ -50,7 +50,7 @@ push() {
     [ "$(podman image inspect --format '{{.Architecture}}' "$image:$version-$architecture")" = $architecture ] \
       || die "the image for $architecture has another architecture"
   done
-  # eng/test-image.sh uses stand-ins for the base images, so this is the first run on the real one.
+  # eng/release/test-image.sh uses stand-ins for the base images, so this is the first run on the real one.
   podman run --rm --network none "$image:$version-$host" --version | grep -F "$name $version (" \
     || die "the image does not report the version $version"
 

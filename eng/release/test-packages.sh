@@ -2,9 +2,9 @@
 # Installs, runs, upgrades and removes the packages from eng/package.sh, probing a real etcd cluster with each. The binary archive and the
 # Debian package are installed in a temporary overlay of this system without .NET or the checkout. A real Prometheus scrapes them with
 # TLS and basic auth. The upgrades start from the 1.4.0 packages, which the first run builds from the Git history. Requires root and Debian.
-#   ./eng/test-packages.sh [DIR]     test the packages in DIR (default: build them first)
+#   ./eng/release/test-packages.sh [DIR]     test the packages in DIR (default: build them first)
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 [ "$(id -u)" = 0 ] || die "root is required to install the Debian package into a chroot"
 # Use a private mount namespace, so that all mounts disappear when the script exits.
@@ -13,14 +13,14 @@ set -euo pipefail
 require_dotnet
 install_packages curl:curl adduser:adduser util-linux:setpriv jq:jq unzip:unzip openssl:openssl apache2-utils:htpasswd binutils:readelf
 use_etcd
-"$root/eng/fetch-tools.sh" prometheus helm kubectl
+"$root/eng/tools/fetch-tools.sh" prometheus helm kubectl
 PATH=$root/artifacts/helm:$PATH
 name=etcd-probe-exporter
-version=$("$root/eng/version.sh")
+version=$("$root/eng/release/version.sh")
 architecture=$(dpkg --print-architecture)
 old_revision=52f5758d old_version=1.4.0
 old_packages=$root/artifacts/packages-$old_revision
-"$root/eng/package-revision.sh" $old_revision
+"$root/eng/release/package-revision.sh" $old_revision
 work=$(mktemp -d)
 mount -t tmpfs tmpfs "$work"
 pids=()
@@ -177,7 +177,7 @@ in_chroot "$name" --version | grep -F "$name $version (" || die "--version does 
 in_chroot "$name" check "${flags[0]}"
 run_and_check check_authenticated_scrape chroot --userspec=nobody:nogroup "$system" "$name" "${flags[@]}" --web.config.file=/opt/web/web.yml
 
-# run_deployment MANIFESTS IMAGE: runs the binary with the arguments and the ConfigMap of a Deployment. eng/test-image.sh runs the image.
+# run_deployment MANIFESTS IMAGE: runs the binary with the arguments and the ConfigMap of a Deployment. test-image.sh runs the image.
 run_deployment() {
   local container arguments
   kubectl annotate --local --filename "$1" --output json converted=true | jq '.items[]? // .' >objects.json
@@ -219,7 +219,7 @@ dead=$(cd "$system"/opt/"$name"-*/ && find . -name '*.md' -exec perl -0777 -ne '
 if [ "$architecture" = amd64 ]; then
   log_step "binary archive and Debian package for arm64 (emulated)"
   install_packages qemu-user-static:qemu-aarch64-static
-  "$root/eng/unpack-libraries.sh" arm64 arm64
+  "$root/eng/tools/unpack-libraries.sh" arm64 arm64
   tar -xf "$packages/$name-$version.linux-arm64.tar.gz"
   run_and_check check_plain_scrape qemu-aarch64-static -L arm64 "$name-$version.linux-arm64/$name" "${flags[@]}"
   deb=$packages/${name}_${version}_arm64.deb

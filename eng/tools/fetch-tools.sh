@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Downloads the named tools of eng/tools.txt, verifies them and unpacks their binaries into artifacts/. Tools that are current are kept.
-#   ./eng/fetch-tools.sh TOOL...
+# Downloads the named tools of tools.txt, verifies them and unpacks their binaries into artifacts/. Tools that are current are kept.
+#   ./eng/tools/fetch-tools.sh TOOL...
 # Exits with code 2 if a tool is unavailable, after fetching the others, and with code 1 on any other error, such as a wrong checksum.
 # DEBIAN_MIRROR replaces http://deb.debian.org/debian.
 set -Eeuo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 trap 'exit 1' ERR # tar also exits with code 2.
 
 [ $# -gt 0 ] || die "usage: $0 TOOL..."
-manifest=$root/eng/tools.txt
+manifest=$root/eng/tools/tools.txt
 architecture=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -31,7 +31,7 @@ download_debian() {
   local apt=$work/$1
   if [ ! -d "$apt" ]; then
     mkdir -p "$apt"/{lists/partial,archives/partial,sources,download}
-    cp "$root/eng/debian-archive-key.asc" "$apt/key.asc"
+    cp "$root/eng/tools/debian-archive-key.asc" "$apt/key.asc"
     echo "deb [arch=$architecture target=Packages signed-by=$apt/key.asc] ${DEBIAN_MIRROR:-http://deb.debian.org/debian} $1 main" \
       >"$apt/sources/debian.list"
     cat >"$apt/apt.conf" <<CONF
@@ -98,7 +98,7 @@ is_current() {
 
 unavailable=()
 for tool; do
-  awk -v tool="$tool" '$1 == tool { found = 1 } END { exit !found }' "$manifest" || die "$tool is not listed in eng/tools.txt"
+  awk -v tool="$tool" '$1 == tool { found = 1 } END { exit !found }' "$manifest" || die "$tool is not listed in eng/tools/tools.txt"
   mapfile -t lines < <(awk -v tool="$tool" -v architecture="$architecture" '$1 == tool && $2 == architecture' "$manifest")
   [ ${#lines[@]} -gt 0 ] || unavailable+=("$tool (no $architecture build is pinned)")
   for line in "${lines[@]}"; do
@@ -109,7 +109,7 @@ for tool; do
     packages=(curl:curl)
     [[ $url != *.conda ]] || packages+=(unzip:unzip zstd:zstd)
     [[ $url != *.deb ]] || packages+=(dpkg:dpkg-deb)
-    "$root/eng/unpack-packages.sh" "${packages[@]}" || { unavailable+=("$tool"); break; }
+    "$root/eng/tools/unpack-packages.sh" "${packages[@]}" || { unavailable+=("$tool"); break; }
     log_step "fetching ${url##*/}"
     obtain "$source" "$checksum" "$url" "$file" || { unavailable+=("$tool"); break; }
     unpacked=$(mktemp -d -p "$work")

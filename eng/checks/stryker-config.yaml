@@ -1,4 +1,4 @@
-# See eng/mutation.sh. Options: https://stryker-mutator.io/docs/stryker-net/configuration
+# See eng/checks/mutation.sh. Options: https://stryker-mutator.io/docs/stryker-net/configuration
 stryker-config:
   project: EtcdProbeExporter.Core.csproj
   configuration: Debug

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Checks the GitHub workflows with actionlint and the shell scripts with ShellCheck, and that the NuGet lock files are current.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 require_dotnet
 cd "$root"
-eng/fetch-tools.sh actionlint shellcheck
+eng/tools/fetch-tools.sh actionlint shellcheck
 PATH=$root/artifacts/lint:$PATH # actionlint passes the workflows' commands to ShellCheck.
 
 failed=0

@@ -4,7 +4,7 @@
 # Ubuntu and most containers deny such a namespace. Upstream's build has the templates embedded, and is used there.
 # Exits with code 2 if neither build is available, and with code 1 on any other error.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 bin=$root/artifacts/alertmanager/bin
 mkdir -p "$bin"
@@ -12,7 +12,7 @@ mkdir -p "$bin"
 # fetch TOOL: returns whether the tool is available.
 fetch() {
   local code=0
-  "$root/eng/fetch-tools.sh" "$1" || code=$?
+  "$root/eng/tools/fetch-tools.sh" "$1" || code=$?
   [ $code != 1 ] || exit 1
   return $code
 }
@@ -23,7 +23,7 @@ can_mount() { unshare --map-root-user --mount mount --bind "$bin" /usr/share 2>/
 link() { [ "$(readlink "$bin/$1")" = "$2" ] || ln -sf "$2" "$bin/$1"; }
 
 if can_mount && fetch alertmanager-debian; then
-  link prometheus-alertmanager "$root/eng/run-debian-alertmanager.sh"
+  link prometheus-alertmanager "$root/eng/tools/run-debian-alertmanager.sh"
   link amtool ../debian/bin/amtool
 elif fetch alertmanager-upstream; then
   link prometheus-alertmanager ../upstream/alertmanager

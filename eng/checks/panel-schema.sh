@@ -2,9 +2,9 @@
 # Generates tests/EtcdProbeExporter.Tests/Grafana/panel-schema.json, which lists the properties and types of the panels that the
 # dashboards use. The source is the npm package @grafana/schema. Run it when moving the dashboards to a newer Grafana.
 # It requires Node.js; the tests only read the generated file.
-#   ./eng/panel-schema.sh [VERSION]
+#   ./eng/checks/panel-schema.sh [VERSION]
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 command -v npm >/dev/null || die "npm is required"
 
 work=$(mktemp -d)

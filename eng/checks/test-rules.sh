@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Runs 'promtool test rules rules/tests/*.test.yml' on the rule files as shipped, with one process per test file.
-#   ./eng/test-rules.sh [PROMTOOL [DIR]]      DIR contains the tests (default: rules/tests)
+#   ./eng/checks/test-rules.sh [PROMTOOL [DIR]]      DIR contains the tests (default: rules/tests)
 # promtool evaluates every loaded rule at every step, so a test should load only the rule files that it needs.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 promtool=${1:-promtool}
 tests=${2:-$root/rules/tests}
-command -v "$promtool" >/dev/null || die "$promtool not found; run ./eng/install-test-tools.sh"
+command -v "$promtool" >/dev/null || die "$promtool not found; run ./eng/tools/install-test-tools.sh"
 
 # Prints 'passed' for each test in the file if all of them pass, and promtool's output otherwise.
 run_test_file() {

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Unpacks this distribution's builds of the libraries that the native binary loads, for any architecture, into DIR.
-#   ./eng/unpack-libraries.sh DIR amd64|arm64
+#   ./eng/tools/unpack-libraries.sh DIR amd64|arm64
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 [ $# = 2 ] || die "usage: $0 DIR amd64|arm64"
 work=$(mktemp -d)

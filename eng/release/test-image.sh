@@ -2,9 +2,9 @@
 # Builds the image from the Dockerfile and runs it against a real etcd member with the restrictions from deploy/kubernetes.
 # It needs no container registry: both base images are assembled from this system's compiler and SDK and from Debian's libraries.
 # Requires root, Debian and podman.
-#   ./eng/test-image.sh [amd64|arm64]     default: the host architecture; the other one is cross-compiled and runs under QEMU
+#   ./eng/release/test-image.sh [amd64|arm64]     default: the host architecture; the other one is cross-compiled and runs under QEMU
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 host=$(dpkg --print-architecture)
 architecture=${1:-$host}
@@ -22,7 +22,7 @@ command -v podman >/dev/null || die "install podman first; this script does not,
 install_packages curl:curl runc:runc g++:gcc ca-certificates:update-ca-certificates
 use_etcd
 name=etcd-probe-exporter
-version=$("$root/eng/version.sh")
+version=$("$root/eng/release/version.sh")
 revision=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)
 emulation=() program=()
 if [ "$architecture" != "$host" ]; then
@@ -75,7 +75,7 @@ packages=$(dotnet nuget locals global-packages --list | sed 's/^global-packages:
 log_step "creating the runtime base image (libraries, user and environment of runtime-deps)"
 tree=$work/libraries
 create_accounts "$tree"
-"$root/eng/unpack-libraries.sh" "$tree" "$architecture"
+"$root/eng/tools/unpack-libraries.sh" "$tree" "$architecture"
 cat /usr/share/ca-certificates/mozilla/*.crt >"$tree/etc/ssl/certs/ca-certificates.crt"
 tar -C "$tree" -c . | podman import --arch "$architecture" --change 'ENV APP_UID=1654' --change 'ENV ASPNETCORE_HTTP_PORTS=8080' \
   --change 'ENV DOTNET_RUNNING_IN_CONTAINER=true' --change 'ENV DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=true' --change 'USER 1654' \

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Builds the Debian package and the .NET tool of an earlier revision with that revision's own scripts, for the upgrade tests. They are
 # kept in artifacts/packages-REVISION, and are not built again.
-#   ./eng/package-revision.sh REVISION
+#   ./eng/release/package-revision.sh REVISION
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../lib.sh"
 
 [ $# = 1 ] || die "usage: $0 REVISION"
 out=$root/artifacts/packages-$1

@@ -4,10 +4,10 @@
 # - max versus min over series that are always 1, or where only the alert text changes, and sum versus max in a "> 0" test
 # - dropping a label that other labels imply, such as job or etcd_member
 # - threshold changes that no realistic value can distinguish, such as "> 1.5" for an integer count
-#   ./eng/mutate-rules.sh [ALERT...]    mutate only these alerts and recording rules (default: all)
+#   ./eng/checks/mutate-rules.sh [ALERT...]    mutate only these alerts and recording rules (default: all)
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
-command -v promtool >/dev/null || die "promtool not found; run ./eng/install-test-tools.sh"
+. "$(dirname "$0")/../lib.sh"
+command -v promtool >/dev/null || die "promtool not found; run ./eng/tools/install-test-tools.sh"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -147,7 +147,7 @@ test_mutant() {
   printf '%s:%s %s: %s\t%s\n' "$file" "$line" "$name" "$description" "$(sed 's/^ *//' <<<"$text")"
 }
 
-"$root/eng/test-rules.sh" # A test that already fails would kill every mutant.
+"$root/eng/checks/test-rules.sh" # A test that already fails would kill every mutant.
 mkdir "$work/plan"
 plan_rule_tests "$work/plan"
 for file in etcd-probe.rules.yml etcd-server.rules.yml etcd-probe-exporter.rules.yml; do mutants "$file"; done >"$work/mutants"
