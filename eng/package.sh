@@ -145,6 +145,8 @@ if wants rules; then
 fi
 if wants kubernetes; then
   cp -rL "$root/deploy/kubernetes" "$work/$name-$version.kubernetes"
+  # The archive has no grafana directory, so its dashboards component reads the files that cp has copied in place of the links.
+  sed 's|\[dashboards/|[|' "$root/grafana/kustomization.yaml" >"$work/$name-$version.kubernetes/dashboards/kustomization.yaml"
   [ -z "${REGISTRY:-}" ] || find "$work/$name-$version.kubernetes" -name '*.yaml' \
     -exec sed -i "s|registry\.example\.com/\([^ ]*\).*|$REGISTRY/\1|" {} +
   archive "$name-$version.kubernetes"

@@ -30,9 +30,9 @@ public static class GeneratedFiles
         VersionCopies.Create("deploy/kubernetes/common/kustomization.yaml", "newTag: "),
         VersionCopies.Create("deploy/kubernetes/sidecar/patches/etcd+strategic.yaml", "/etcd-probe-exporter:"),
 
-        // Helm and kustomize cannot read files outside their own directories, so they get copies.
-        .. CopyDashboards($"{ChartDirectory}/files"),
-        .. CopyDashboards("deploy/kubernetes"),
+        // A chart cannot read files outside its directory, so it gets copies. Helm would follow a symbolic link, but Flux drops links from
+        // a GitRepository, and would then install the chart without dashboards and without an error.
+        .. CopyDashboardsToChart(),
         new($"{ChartDirectory}/files/alertmanager.yml", () => ShippedFiles.ReadResource("rules/alertmanager.yml")),
         new($"{ChartDirectory}/files/rules.json", () => ChartJson.Format(ChartRules.Generate()) + "\n"),
         new($"{ChartDirectory}/files/settings.json", () => ChartJson.Format(ChartSettings.Generate()) + "\n"),
@@ -45,7 +45,7 @@ public static class GeneratedFiles
         new("deploy/kubernetes/operator/alertmanagerconfig.yaml", OperatorManifests.GenerateInhibitionRules) { NeedsHelm = true },
     ];
 
-    private static IEnumerable<GeneratedFile> CopyDashboards(string directory) => ShippedFiles.Generate(RuleValues.Default)
+    private static IEnumerable<GeneratedFile> CopyDashboardsToChart() => ShippedFiles.Generate(RuleValues.Default)
         .Where(file => file.Path.StartsWith("dashboards/", StringComparison.Ordinal))
-        .Select(file => new GeneratedFile($"{directory}/{file.Path}", () => file.Content));
+        .Select(file => new GeneratedFile($"{ChartDirectory}/files/{file.Path}", () => file.Content));
 }

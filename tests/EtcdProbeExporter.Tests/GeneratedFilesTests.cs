@@ -24,9 +24,16 @@ public sealed class GeneratedFilesTests
             .SelectMany(line => Directory.GetFiles(Repository.Root, line.Split(' ')[0].TrimStart('/')))
             .Should().BeEquivalentTo(GeneratedFiles.All.Where(file => !file.IsPartial).Select(file => file.FullPath));
 
+    /// <summary>eng/package.sh copies the dashboards into the Kubernetes archive through the links.</summary>
     [Fact]
-    public void Kustomization_lists_every_copied_dashboard() =>
-        File.ReadAllText(Path.Combine(Repository.Root, "deploy/kubernetes/dashboards/kustomization.yaml")).Should().ContainAll(
-            GeneratedFiles.All.Where(file => file.Path.StartsWith("deploy/kubernetes/dashboards/", StringComparison.Ordinal))
-                .Select(file => $"files: [{Path.GetFileName(file.Path)}]"));
+    public void Kustomization_lists_and_links_every_dashboard()
+    {
+        var names = Directory.GetFiles(Dashboards.DirectoryPath, "*.json").Select(Path.GetFileName).ToList();
+        var links = new DirectoryInfo(Path.Combine(Repository.Root, "deploy/kubernetes/dashboards")).GetFiles("*.json");
+
+        File.ReadAllText(Path.Combine(Repository.Root, "grafana/kustomization.yaml")).Should()
+            .ContainAll(names.Select(name => $"files: [dashboards/{name}]"));
+        links.Select(link => (link.Name, link.LinkTarget)).Should()
+            .BeEquivalentTo(names.Select(name => (name, $"../../../grafana/dashboards/{name}")));
+    }
 }

@@ -1,14 +1,6 @@
-# Dashboard ConfigMaps for the Grafana sidecar, which loads them from any namespace in kube-prometheus-stack. If you do not use the
-# sidecar, remove this component from the overlay.
+# Dashboard ConfigMaps for the Grafana sidecar. If you do not use the sidecar, remove this component from the overlay.
+# kustomize reads only files below a kustomization, so the ConfigMaps are defined next to the dashboards. To copy deploy/kubernetes into
+# another repository, use the self-contained archive from a release or from: ./eng/package.sh packages kubernetes
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-generatorOptions:
-  disableNameSuffixHash: true # a new ConfigMap name would duplicate the dashboard
-  labels: { grafana_dashboard: "1" }
-configMapGenerator:
-  - name: etcd-probe-exporter-etcd-overview
-    files: [etcd-overview.json]
-  - name: etcd-probe-exporter-etcd-cluster
-    files: [etcd-cluster.json]
-  - name: etcd-probe-exporter-etcd-disk-network
-    files: [etcd-disk-network.json]
+components: [../../../grafana]

@@ -63,12 +63,14 @@ public sealed class OverlayTests
     [KubectlFact]
     public void Release_image_and_namespace_can_each_be_changed_in_one_place()
     {
-        var directory = Directory.CreateTempSubdirectory("etcd-probe-overlays-").FullName;
+        var clone = Directory.CreateTempSubdirectory("etcd-probe-overlays-").FullName;
+        var directory = Path.Combine(clone, "deploy/kubernetes");
+        string[] sources = [Overlay.RootDirectory, Path.Combine(Repository.Root, "grafana")];
         try
         {
-            foreach (var file in Directory.GetFiles(Overlay.RootDirectory, "*", SearchOption.AllDirectories))
+            foreach (var file in sources.SelectMany(source => Directory.GetFiles(source, "*", SearchOption.AllDirectories)))
             {
-                var copy = Path.Combine(directory, Path.GetRelativePath(Overlay.RootDirectory, file));
+                var copy = Path.Combine(clone, Path.GetRelativePath(Repository.Root, file));
                 Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
                 File.WriteAllText(copy, File.ReadAllText(file));
             }
@@ -90,7 +92,7 @@ public sealed class OverlayTests
         }
         finally
         {
-            Directory.Delete(directory, recursive: true);
+            Directory.Delete(clone, recursive: true);
         }
 
         void Change(string component, string from, string to)
