@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.FaultInjection.Remediation;
+using EtcdProbeExporter.Tests.Diagnostics.Causes;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 
@@ -8,11 +9,7 @@ namespace EtcdProbeExporter.Tests.FaultInjection;
 [Trait("Run", "all")]
 public sealed class RemediationExecutorTests
 {
-    private static readonly IReadOnlyList<Cause> Causes =
-    [
-        .. new[] { typeof(EndpointCauses), typeof(ClusterCauses), typeof(LatentCauses) }.SelectMany(type => type.GetFields())
-            .Select(field => field.GetValue(null)).OfType<Cause>(),
-    ];
+    private static readonly IReadOnlyList<Cause> Causes = [.. CauseDefinitionTests.Definitions];
 
     [Fact]
     public void Every_step_that_changes_something_is_supported() =>
