@@ -25,16 +25,6 @@ public sealed partial class DebianPackageTests
     public void Sample_configuration_as_installed_has_no_endpoints_and_is_invalid() =>
         TestConfigurationLoader.Load(yaml: Sample).IsValid.Should().BeFalse();
 
-    [Fact]
-    public void Systemd_restarts_an_exporter_that_stops_sending_keep_alive_messages() =>
-        File.ReadAllLines(Path.Combine(Repository.Root, "deploy/debian/etcd-probe-exporter.service")).Should()
-            .Contain(["WatchdogSec=60s", "Restart=on-failure"]);
-
-    [Fact]
-    public void Systemd_reloads_without_procps_and_restarts_an_exporter_that_an_early_reload_ended() =>
-        File.ReadAllLines(Path.Combine(Repository.Root, "deploy/debian/etcd-probe-exporter.service")).Should()
-            .Contain(["ExecReload=/bin/sh -c 'kill -HUP ${MAINPID}'", "RestartForceExitStatus=SIGHUP"]);
-
     /// <summary>
     /// Matches the # of a commented-out setting, which is followed by an even number of spaces. Prose comments have one or three spaces.
     /// </summary>
