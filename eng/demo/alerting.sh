@@ -19,18 +19,24 @@ start_alertmanager() {
 }
 
 start_prometheus() {
-  ln -s "$root/rules" "$data/rules"
   sed "s|\.\./\.\./rules|rules|; s/exporter:10379/$exporter_address/; s/alertmanager:9093/$alertmanager_address/" \
     "$root/deploy/prometheus/prometheus.yml" >"$data/prometheus.yml"
   [ -n "$alertmanager" ] || sed -i '/^alerting:/,/^$/d' "$data/prometheus.yml"
   start prometheus prometheus --config.file "$data/prometheus.yml" --storage.tsdb.path "$data/prometheus" \
     --web.listen-address "$prometheus_address"
   await prometheus "Prometheus did not scrape the exporter and the members" are_all_targets_up
+
+  # Prometheus spreads its first scrapes over the scrape interval. Rules that ran meanwhile would report the missing metrics.
+  ln -s "$root/rules" "$data/rules"
+  kill -HUP "$(pid_of prometheus)"
+  await prometheus "Prometheus did not load the rules" are_rules_loaded
 }
 
 are_all_targets_up() {
   http_get "http://$prometheus_address/api/v1/query" --data-urlencode 'query=sum(up) == 4' | grep '"value"'
 }
+
+are_rules_loaded() { http_get "http://$prometheus_address/api/v1/rules" | grep '"alerting"'; }
 
 start_alerting() {
   prometheus_address=127.0.0.1:$(free_port 19090)
