@@ -21,7 +21,8 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     private const string SecondStableRevision = "15a70532";
     private const string ThirdStableRevision = "f4a12430";
     private const string FourthStableRevision = "21e9f8f0";
-    private const string PreviousRevision = "52f5758d";
+    private const string FifthStableRevision = "52f5758d";
+    private const string PreviousRevision = "f9b989fa";
 
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
@@ -47,9 +48,13 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public Task Every_workload_of_the_1_3_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
         UpgradeEveryWorkloadAsync(FourthStableRevision, "1.3.0");
 
-    [ReleasedChartFact(PreviousRevision)]
+    [ReleasedChartFact(FifthStableRevision)]
     public Task Every_workload_of_the_1_4_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(PreviousRevision, "1.4.0");
+        UpgradeEveryWorkloadAsync(FifthStableRevision, "1.4.0");
+
+    [ReleasedChartFact(PreviousRevision)]
+    public Task Every_workload_of_the_1_5_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
+        UpgradeEveryWorkloadAsync(PreviousRevision, "1.5.0");
 
     /// <summary>
     /// The API server rejects an upgrade that changes a selector or a claim template, so neither may depend on the version. With

@@ -27,7 +27,8 @@ public sealed class JournalTests : IDisposable
     [InlineData("f4a12430", true)]
     [InlineData("21e9f8f0", true)]
     [InlineData("52f5758d", true)]
-    public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded)
+    [InlineData("f9b989fa", true, 6)]
+    public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded, int events = 5)
     {
         System.IO.File.Copy(
             Path.Combine(Repository.Root, $"tests/EtcdProbeExporter.Tests/Incidents/Fixtures/journal-{revision}.jsonl"), JournalPath);
@@ -37,7 +38,7 @@ public sealed class JournalTests : IDisposable
 
         lines.Select(line => Encoding.UTF8.GetString(JournalLine.Parse(line)!.ToBytes()).TrimEnd('\n')).Should().Equal(lines);
         var content = journal.TakeRestoredContent()!;
-        content.Events.Should().HaveCount(5);
+        content.Events.Should().HaveCount(events);
         var incident = content.Incidents.Should().ContainSingle().Subject;
         incident.Ended.HasValue.Should().Be(hasEnded);
         incident.Sentence.Should().NotBeEmpty();
