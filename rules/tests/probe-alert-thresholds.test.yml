@@ -1,5 +1,5 @@
 # Boundary tests for every threshold and duration, and isolation tests for exporters, clusters and endpoints that differ in only one label.
-# They detect the mutations made by eng/mutate-rules.sh. In promtool notation, 1x400 is 401 samples of 1.
+# They detect the mutations made by eng/checks/mutate-rules.sh. In promtool notation, 1x400 is 401 samples of 1.
 rule_files: [../etcd-probe.rules.yml]
 group_eval_order: [etcd-probe-identity, etcd-probe-outage, etcd-probe-cluster, etcd-probe-endpoint, etcd-probe-budget-sources, etcd-probe-error-budget, etcd-probe-upkeep]
 evaluation_interval: 15s
