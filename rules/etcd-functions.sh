@@ -226,22 +226,24 @@ etcd_last_put() {
 # etcd_scan_count FILE: prints the number of distinct keys that etcd_scan finds.
 etcd_scan_count() { etcd_scan "$1" key | LC_ALL=C sort -zu | tr -cd '\0' | wc -c; }
 
-# etcd_inspect FILE: describes a snapshot, or a stopped member's database. Fails if it has only the probes' keys, or lost nearly all others.
-# The scan also finds keys in free pages, so etcd's own count limits it. Before 3.6, that count includes old revisions and some metadata.
+# etcd_inspect FILE: describes a snapshot, or a stopped member's database. Fails if it has only the probes' keys.
+# The scan also finds deleted keys in free pages, so etcd's own count limits it. Before 3.6, whose status is the first with a version, that
+# count includes old revisions and up to about 20 entries of metadata.
 etcd_inspect() {
-  local revision total found probes keys
+  local revision total found probes keys metadata=0
   etcd_check_tools || return
   [ -s "$1" ] || fail "$1 is missing or empty" || return
   revision=$(etcd_file_status "$1" revision) || return
   total=$(etcd_file_status "$1" totalKey) || return
+  etcd_utl snapshot status "$1" -w json | grep '"version":"3' >/dev/null || metadata=20
   found=$(etcd_scan_count "$1")
   probes=$(($(KEY_PREFIX=/none/ etcd_scan_count "$1") - found))
   keys=$((total > probes ? total - probes : 0))
   ((keys <= found)) || keys=$found
   echo "$1: revision $revision, about $keys application keys, last application put at revision $(etcd_last_put "$1")"
   ((found > 0)) || fail "$1 has no keys other than the probes'" || return
-  ((keys * 10 >= found)) || [ "${EXPECTED_KEYS:-}" = "$keys" ] ||
-    fail "$1 was saved after about $((found - keys)) keys were deleted. Choose an older file. If the deletion was intended, set EXPECTED_KEYS=$keys"
+  ((keys > metadata || keys * 10 >= found)) || [ "${EXPECTED_KEYS:-}" = "$keys" ] ||
+    fail "$1 has at most $keys application keys left, and $((found - keys)) keys were deleted. If that is plausible, set EXPECTED_KEYS=$keys"
 }
 
 # Fails if this node has application data that is newer than the cluster, which has then lost that data.

@@ -48,6 +48,21 @@ public sealed class RunbookRollbackTests
     }
 
     [NodeFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Snapshot_passes_if_many_short_lived_keys_came_and_went()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync($"""
+            (echo; printf "put /app/%s value\n" $(seq 30); echo; echo) | etcdctl txn
+            for i in $(seq 8); do (echo; printf "put /lock/$i/%s value\n" $(seq 128); echo; echo) | etcdctl txn; done
+            etcdctl del --prefix /lock/; etcdctl put /etcd-probe/cluster value; etcdctl compaction --physical 12; {Save}
+            """);
+
+        (await cluster.PasteAsync(node, InspectSnapshot).SucceedsAsync()).Should().Contain("application keys");
+    }
+
+    [NodeFact]
     public async Task Second_restore_of_a_snapshot_gets_another_cluster_ID_and_higher_revisions()
     {
         const string PrintClusterId = "etcdctl get known -w fields | grep ClusterID";
