@@ -21,6 +21,13 @@ tests:
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - { eval_time: 10m, alertname: EtcdWalFsyncStalled }
+  - name: 'EtcdWalFsyncStalled keeps firing if the member exits after the stall, and restarts'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="a:2379",job="etcd",le="8.192"}', values: '100 200 300 stale 10 110' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="a:2379",job="etcd",le="+Inf"}', values: '100 200 301 stale 10 110' }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertname="EtcdWalFsyncStalled",alertstate="firing"})', eval_time: 5m, exp_samples: [{ labels: '{}', value: 1 }] }
   - name: 'EtcdWalFsyncStalled needs only the buckets, and pages for the third stall'
     interval: 1m
     input_series:

@@ -13,8 +13,8 @@
 #   ${do_now}                     the default among the alert's first_steps
 #   ${rollback_if_unsafe}         the snippet "rollback" if a rollback forbids the alert's action, and otherwise nothing
 #
-# A description must not advise stopping or restarting a member, because a static text cannot know whether the cluster would keep quorum. Use
-# ${member_step_or_check} or ${explained_step_or_check} for such alerts.
+# An alert about a failing member must not advise stopping or restarting it, because a static text cannot know whether the cluster would keep
+# quorum. Use ${member_step_or_check} or ${explained_step_or_check} for such alerts.
 
 # The labels that identify one exporter's series for a cluster and for an endpoint, and the labels that identify an endpoint alert. Two exporters
 # that probe one endpoint produce one alert. Three sidecars that each probe 127.0.0.1 produce three.
