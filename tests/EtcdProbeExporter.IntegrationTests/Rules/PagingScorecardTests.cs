@@ -16,7 +16,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 /// release. The test output lists the alerts of each deployment.
 /// </summary>
 [Trait("Bound", "cpu")]
-public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
+public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache cache) : IClassFixture<ReplayCache>, IDisposable
 {
     private const string PreviousRelease = "f9b989fa";
 
@@ -55,7 +55,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         var firstPages = new List<TimeSpan?>();
         foreach (var recording in row.LoadWithHistories())
         {
-            var pages = AssertRow(row, Deployment.OneExporter, await ReplayAsync(recording, [Deployment.OneExporter]));
+            var pages = AssertRow(row, Deployment.OneExporter, await ReplayAsync(row, recording, [Deployment.OneExporter]));
             firstPages.Add(FindFirstPage(pages));
             if (row.OtherPages is { } others)
             {
@@ -78,7 +78,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         foreach (var recording in row.LoadWithHistories())
         {
             var others = SelectOtherDeployments(row);
-            var alerts = await ReplayAsync(recording, [Deployment.OneExporter, Deployment.SlowScrapes, .. others]);
+            var alerts = await ReplayAsync(row, recording, [Deployment.OneExporter, Deployment.SlowScrapes, .. others]);
             firstPages.Add(FindFirstPage(AssertRow(row, Deployment.SlowScrapes, alerts)));
             foreach (var deployment in others)
             {
@@ -148,7 +148,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
             output.WriteLine($"the previous release pages after {FormatSlowest([previous])}");
             if (row.Page is not null && previous is not null)
             {
-                var current = await ReplayAsync(recording, [Deployment.OneExporter]);
+                var current = await ReplayAsync(row, recording, [Deployment.OneExporter]);
                 FindFirstPage(current[Deployment.OneExporter]).Should().BeLessThanOrEqualTo(previous.Value);
             }
 
@@ -162,7 +162,9 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
     [ToolFact(Tools.NewestPromtool)]
     public async Task Cluster_that_shrinks_to_two_voters_warns()
     {
-        var alerts = await ReplayAsync(ScorecardRow.Get("member-removed").Load(), [Deployment.OneExporter]);
+        var row = ScorecardRow.Get("member-removed");
+
+        var alerts = await ReplayAsync(row, row.Load(), [Deployment.OneExporter]);
 
         alerts[Deployment.OneExporter].Should().Contain(alert => alert.Name == "EtcdFaultToleranceExhausted");
     }
@@ -222,7 +224,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
 
     /// <summary>Replays the deployments concurrently, because the tests of one class would otherwise use a single CPU.</summary>
     private async Task<IReadOnlyDictionary<Deployment, IReadOnlyList<FiredAlert>>> ReplayAsync(
-        Recording recording, IReadOnlyList<Deployment> deployments)
+        ScorecardRow row, Recording recording, IReadOnlyList<Deployment> deployments)
     {
         var rules = new Dictionary<Deployment, string[]>();
         var replays = new ConcurrentDictionary<Deployment, IReadOnlyList<FiredAlert>>();
@@ -232,8 +234,11 @@ public sealed class PagingScorecardTests(ITestOutputHelper output) : IDisposable
         }
 
         await Parallel.ForEachAsync(deployments, async (deployment, _) => replays[deployment] =
-            await RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment], recording.History));
+            await cache.GetOrAdd((row.Scenario, recording.History, deployment.Name), () => RunAsync(deployment)));
         return replays;
+
+        Task<IReadOnlyList<FiredAlert>> RunAsync(Deployment deployment) =>
+            RecordingReplay.RunAsync(deployment.SelectSeries(recording), recording.Duration, rules[deployment], recording.History);
     }
 
     /// <summary>Returns the alerts that page.</summary>
