@@ -139,7 +139,7 @@ internal sealed record RunbookContext
 
     /// <summary>
     /// A command that is sent to a load balancer reaches an arbitrary member, so the members' own addresses replace it. The list is empty
-    /// unless every member has one, because the reader would not notice an omitted member.
+    /// unless every started member has one, because the reader would not notice an omitted member.
     /// </summary>
     private static List<string> GetMemberAddresses(ClusterState state)
     {
@@ -149,7 +149,7 @@ internal sealed record RunbookContext
             return direct;
         }
 
-        var addresses = members.Select(member => FindAddress(member, state)).ToList();
+        var addresses = members.Where(member => !member.NeverStarted).Select(member => FindAddress(member, state)).ToList();
         return addresses.Contains("") ? [] : [.. direct.Union(addresses)];
     }
 

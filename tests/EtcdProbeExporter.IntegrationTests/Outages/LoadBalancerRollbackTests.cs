@@ -27,26 +27,9 @@ public sealed class LoadBalancerRollbackTests
         first.Start();
         await ProbeThroughAsync(etcd, exporter, first);
 
-        await AssertSplitBrainAsync(exporter);
-    }
-
-    [EtcdFact(HaProxy.Tool, "ss")]
-    public async Task Member_that_is_forced_into_a_new_cluster_is_a_split_brain()
-    {
-        await using var etcd = await GrowClusterAsync();
-        var (first, second) = (etcd.Members[0], etcd.Members[1]);
-        await using var exporter = await StartExporterAsync(etcd, second);
-
-        await first.StopAsync();
-        await etcd.WaitForEtcdctlAsync(["put", "key", "value"], second);
-        await BulkKeys.PutRepeatedlyAsync(second, "key", times: 300);
-        await ProbeThroughAsync(etcd, exporter, second);
-        await Task.WhenAll(second.FreezeAsync(), etcd.Members[2].FreezeAsync()); // Their raft messages would depose the first member.
-        first.ExtraArguments = ["--force-new-cluster"];
-        first.Start();
-        await ProbeThroughAsync(etcd, exporter, first);
-
-        await AssertSplitBrainAsync(exporter);
+        var scrape = await exporter.ScrapeAsync();
+        scrape.ClusterMetric("rollbacks_total").Should().Be(0, exporter.Log);
+        scrape.ClusterMetric("split_brain", ("state", "confirmed")).Should().Be(1, exporter.Log);
     }
 
     [EtcdFact(HaProxy.Tool, "ss")]
@@ -88,13 +71,6 @@ public sealed class LoadBalancerRollbackTests
         await etcd.AddVoterAsync(await etcd.CreateNodeAsync());
         await etcd.AddVoterAsync(await etcd.CreateNodeAsync());
         return etcd;
-    }
-
-    private static async Task AssertSplitBrainAsync(ExporterProcess exporter)
-    {
-        var scrape = await exporter.ScrapeAsync();
-        scrape.ClusterMetric("rollbacks_total").Should().Be(0, exporter.Log);
-        scrape.ClusterMetric("split_brain", ("state", "confirmed")).Should().Be(1, exporter.Log);
     }
 
     private static async Task AssertOneRollbackAsync(ExporterProcess exporter)

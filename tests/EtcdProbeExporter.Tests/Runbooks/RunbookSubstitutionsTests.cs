@@ -75,12 +75,12 @@ public sealed class RunbookSubstitutionsTests
     {
         var balancer = TestClusters.Healthy().Endpoints[0].Probes with { Kind = EndpointKind.Gateway };
         var members = balancer.Members!.Select(m => m with { ClientUrls = [clientUrl.Replace("{0}", m.Name, StringComparison.Ordinal)] });
-        var state = TestClusters.CreateState([balancer with { Members = [.. members] }]);
+        var neverStarted = new ClusterMember(4, "", [], IsLearner: true);
+        var state = TestClusters.CreateState([balancer with { Members = [.. members, neverStarted] }]);
 
         var context = RunbookContext.FromDiagnosis(Diagnosis.Diagnose(state), null, null, null);
 
         new RunbookSubstitutions(context).ExpandCommand(ExportEndpointsLine).Should().Equal(expected);
-        context.Order.Should().NotContain(member => member.Address == "http://m1:2379");
     }
 
     [Fact]

@@ -302,7 +302,7 @@ internal sealed class ConsistencyChecker
         ConsistencyViolation Violation, Instant DetectedAt, ulong MemberId, SnapshotRestore? Rollback, LastWriter Writer)
     {
         public bool IsConfirmedBy(ClusterView view) =>
-            view.Members.Any(IsConfirmedBy) || (Rollback is not null && Writer.IsLeftBehindBy(MemberId, Rollback.TermAfter, view));
+            view.Members.Any(IsConfirmedBy) || (Rollback is not null && Writer.IsSeparateFrom(MemberId, view));
 
         private bool IsConfirmedBy(StatusSample sample)
         {

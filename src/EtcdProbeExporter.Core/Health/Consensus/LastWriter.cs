@@ -9,25 +9,24 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// <param name="Members">The member list at the time of the write, or null if it was unknown.</param>
 internal readonly record struct LastWriter(ulong Id, IReadOnlyList<ClusterMember>? Members)
 {
-    /// <summary>A new or restored cluster elects its first leader at this term. <c>--force-new-cluster</c> continues the old terms.</summary>
-    private const ulong FirstTerm = 2;
-
     /// <summary>Whether no endpoint reaches this member, or did so last.</summary>
     public bool IsOutOfSight(ClusterView view) => !view.ReachedMemberIds.Contains(Id);
 
-    /// <summary>Whether the reader has formed a cluster without this member, which may still be running.</summary>
-    public bool IsLeftBehindBy(ulong readerId, ulong readerTerm, ClusterView view)
+    /// <summary>
+    /// Whether the reader and this member are in separate clusters, each of which does not list the other. A reader that was a member may
+    /// instead be all that is left, as after a recovery with <c>--force-new-cluster</c>.
+    /// </summary>
+    public bool IsSeparateFrom(ulong readerId, ClusterView view)
     {
-        // Names are compared, because a member that was once replaced gets another ID when the whole cluster starts again.
         var id = Id;
-        var name = Members?.FirstOrDefault(member => member.Id == id)?.Name;
-        if (name is null || !IsOutOfSight(view) || view.MemberList is not { } list || list.Any(member => member.Name == name))
+        if (Members?.FirstOrDefault(member => member.Id == id) is not { } writer || view.MemberList is not { } current)
         {
             return false;
         }
 
-        // When a cluster that grew from one member loses its data, that member starts alone and the others cannot join.
-        var hasStartedOver = readerTerm <= FirstTerm && Members!.Any(member => member.Id == readerId);
-        return !hasStartedOver;
+        // Names are compared, because a member that was once replaced gets another ID when the whole cluster starts again.
+        var isWriterListed = current.Any(member => member.Name == writer.Name);
+        var wasReaderListed = Members.Any(member => member.Id == readerId);
+        return IsOutOfSight(view) && !isWriterListed && !wasReaderListed;
     }
 }
