@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using EtcdProbeExporter.Harness.Alerting;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 

@@ -4,7 +4,6 @@ using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Recorder.Diagnoses;
-using EtcdProbeExporter.Tests.Alerting;
 using EtcdProbeExporter.Tests.Diagnostics.Causes;
 using EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 using EtcdProbeExporter.Tests.Reports;

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Recorder.Diagnoses;
 
