@@ -45,12 +45,17 @@ internal static partial class DegradationCauses
         var successor = slow.ContainsKey(leader) ? SelectSuccessor(leader, estimate, window) : null;
         var times = estimate.Disks.Keys.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));
         var toLeave = slow.Keys.Where(member =>
-            Exceeds(times[member], times.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true));
+            Exceeds(times[member], times.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true))
+            .ToList();
+
+        // A distant member can be slower for clients although its disk is fast.
+        var isAnyOtherSlower = times.Keys.Except(toLeave).Any(other => toLeave.Exists(member => times[other] >= times[member]));
         return new SlowDiskStep
         {
             Leader = isLeaderBusy ? null : leader.Label,
             Successor = successor?.Label,
             MembersToLeave = [.. toLeave.Select(member => member.Name).Order(StringComparer.Ordinal)],
+            Destination = isAnyOtherSlower ? times.MinBy(member => member.Value).Key.Name : null,
             AreSlowTogether = areSlowTogether,
         };
     }

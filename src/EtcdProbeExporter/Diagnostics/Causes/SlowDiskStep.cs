@@ -26,6 +26,9 @@ internal sealed record SlowDiskStep
     /// <summary>The names of the members whose clients another member would serve clearly faster.</summary>
     public IReadOnlyList<string> MembersToLeave { get; init; } = [];
 
+    /// <summary>The name of the member for those clients, or null if every other member would serve them faster.</summary>
+    public string? Destination { get; init; }
+
     /// <summary>Whether several disks are about as slow as each other, which points to storage that they share.</summary>
     public bool AreSlowTogether { get; init; }
 
@@ -67,7 +70,8 @@ internal sealed record SlowDiskStep
         if (MembersToLeave.Count > 0)
         {
             var noun = MembersToLeave.Count == 1 ? "member" : "members";
-            yield return $"Move clients that are pinned to {noun} {DisplayFormat.JoinNames(MembersToLeave)} to the faster members.";
+            var destination = Destination ?? "the faster members";
+            yield return $"Move clients that are pinned to {noun} {DisplayFormat.JoinNames(MembersToLeave)} to {destination}.";
         }
     }
 

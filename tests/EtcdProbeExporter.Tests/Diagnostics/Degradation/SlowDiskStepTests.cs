@@ -68,6 +68,20 @@ public sealed class SlowDiskStepTests
     }
 
     [Theory]
+    [InlineData(0.001, "Move clients *member m2 to the faster members. *")]
+    [InlineData(0.4, "Move clients *member m2 to m1. *")]
+    public void Clients_are_not_sent_to_a_distant_member_with_a_fast_disk(double roundTrip, string step)
+    {
+        var leader = Healthy with
+        {
+            Metrics = Healthy.Metrics with { PeerRoundTrips = [new PeerRoundTrip(3, Peer((roundTrip, 4)), false)] },
+        };
+
+        new SimulatedCluster(leader, Healthy, Healthy).Run(60, leader, Fsyncs(0.1), Healthy)[^1].Findings
+            .Should().Contain(finding => finding.IsDegradation).Which.StepText.Should().Match(step);
+    }
+
+    [Theory]
     [InlineData(3, 1)]
     [InlineData(5, 2)]
     public void Page_says_to_start_the_member_without_which_the_quorum_needs_a_slow_disk(int size, int slowMembers)
