@@ -1029,18 +1029,18 @@ spec:
           * on (job, instance, etcd_cluster) group_right () topk by (job, instance, etcd_cluster) (1, group by (job, instance, etcd_cluster, cluster_id) (etcd_probe_target_success_timestamp_seconds{cluster_id!=""}))
           unless on (etcd_cluster, cluster_id) last_over_time(cluster_id:etcd_probe_shared:info[7d])
     # The exporters whose writes burn the budgets. An exporter does not count if it is isolated or misconfigured, or if its fraction of bad
-    # writes is over twice that of another exporter. The cause is then its own network path, or the only member that it probes. The other
-    # exporter must write about as often as any that is still running, or it could miss intermittent stalls.
+    # writes is over four times that of another exporter, because the cluster is then not the cause. The other exporter must write about as often
+    # as any that is still running, or it could miss intermittent stalls.
     - record: instance:etcd_probe_puts:counted
       expr: |-
         group by (job, instance, etcd_cluster) (etcd_probe_cluster_attempts_total{operation="put"})
           unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason=~"isolated|misconfigured",operation="put"}
-          unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio1h > on (etcd_cluster, cluster_id) group_left () 0.001 + 2 * min by (etcd_cluster, cluster_id) (
+          unless on (job, instance, etcd_cluster) instance:etcd_probe_bad_puts:ratio1h > on (etcd_cluster, cluster_id) group_left () 0.001 + 4 * min by (etcd_cluster, cluster_id) (
             instance:etcd_probe_bad_puts:ratio1h and on (job, instance, etcd_cluster) 1.5 * increase(etcd_probe_cluster_attempts_total{operation="put"}[1h])
               > on (etcd_cluster) group_left () max by (etcd_cluster) (increase(etcd_probe_cluster_attempts_total{operation="put"}[1h]) and etcd_probe_cluster_attempts_total)
           )
-    # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison. It allows for
-    # more chance: a factor of four, and six bad writes, which one exporter can see while another sees none.
+    # An earlier outage raises the 1h fractions of all exporters and hides their difference, so each short window has its own comparison. It ignores six
+    # bad writes, because one exporter can see that many by chance while another sees none.
     - record: instance:etcd_probe_puts:counted5m
       expr: |-
         instance:etcd_probe_puts:counted and on (job, instance, etcd_cluster) etcd_probe_cluster_attempts_total

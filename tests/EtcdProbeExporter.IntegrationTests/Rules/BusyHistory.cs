@@ -45,6 +45,12 @@ internal static partial class BusyHistory
     /// <summary>Until the fault, a gauge has its last calm value, and a counter rises as the pace did in the last calm minute.</summary>
     private static RecordedSeries Extend(RecordedSeries series, RecordedSeries pace)
     {
+        // Revisions that stay apart for minutes would show two clusters with one ID, whose exporters the rules do not compare.
+        if (series.Metric == "etcd_probe_cluster_revision")
+        {
+            return series with { Values = [.. Enumerable.Repeat("_", AddedScrapes), .. series.Values] };
+        }
+
         var calm = Parse(series.Values[LastCalmScrape]);
         var faulty = series.Values.Skip(LastCalmScrape);
         var calmScrapes = AddedScrapes + LastCalmScrape;
