@@ -34,7 +34,7 @@ internal static class DiagnosisMetrics
         .Gauge(
             "etcd_probe_cluster_diagnosis_unsafe_after_rollback",
             "1 while the first step of the diagnosis starts or replaces a member and this exporter has seen no rollback, and 0 otherwise. "
-                + "The alerts withhold that step if Prometheus has seen one.",
+                + "The alerts replace that step if Prometheus has seen one.",
             diagnosis => AlertDiagnosis.Create(diagnosis) is { IsUnsafeAfterRollback: true } ? 1 : 0)
         .Gauge(
             "etcd_probe_cluster_exporter_misconfigured",

@@ -49,7 +49,7 @@ public sealed class RunbookRollbackTests
 
     [NodeFact]
     [Trait("EachRelease", "yes")]
-    public async Task Snapshot_passes_if_many_short_lived_keys_came_and_went()
+    public async Task Snapshot_passes_if_many_short_lived_keys_were_deleted()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
         var node = cluster.Nodes[0];

@@ -207,7 +207,7 @@ internal sealed class ConsistencyChecker
     private static bool IsMissingEverywhere(PendingViolation pending, ClusterView view)
     {
         // After a load balancer has moved, the member list is still that of the previous member.
-        var awaitsMemberList = pending.Writer.IsOutOfSight(view) && view.MemberListReceivedAt < pending.DetectedAt;
+        var awaitsMemberList = !pending.Writer.IsProbed(view) && view.MemberListReceivedAt < pending.DetectedAt;
         return !awaitsMemberList && view.Members.All(sample => sample.SentAt >= pending.DetectedAt) && !pending.IsConfirmedBy(view);
     }
 

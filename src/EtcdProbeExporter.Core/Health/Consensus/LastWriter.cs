@@ -9,8 +9,8 @@ namespace EtcdProbeExporter.Health.Consensus;
 /// <param name="Members">The member list at the time of the write, or null if it was unknown.</param>
 internal readonly record struct LastWriter(ulong Id, IReadOnlyList<ClusterMember>? Members)
 {
-    /// <summary>Whether no endpoint reaches this member, or did so last.</summary>
-    public bool IsOutOfSight(ClusterView view) => !view.ReachedMemberIds.Contains(Id);
+    /// <summary>Whether an endpoint reaches this member, or did so when it last responded.</summary>
+    public bool IsProbed(ClusterView view) => view.ReachedMemberIds.Contains(Id);
 
     /// <summary>
     /// Whether the reader and this member are in separate clusters, each of which does not list the other. A reader that was a member may
@@ -27,6 +27,6 @@ internal readonly record struct LastWriter(ulong Id, IReadOnlyList<ClusterMember
         // Names are compared, because a member that was once replaced gets another ID when the whole cluster starts again.
         var isWriterListed = current.Any(member => member.Name == writer.Name);
         var wasReaderListed = Members.Any(member => member.Id == readerId);
-        return IsOutOfSight(view) && !isWriterListed && !wasReaderListed;
+        return !IsProbed(view) && !isWriterListed && !wasReaderListed;
     }
 }
