@@ -27,7 +27,7 @@ tests:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="a:2379",job="etcd",le="8.192"}', values: '100 200 300 stale 10 110' }
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="a:2379",job="etcd",le="+Inf"}', values: '100 200 301 stale 10 110' }
     promql_expr_test:
-      - { expr: 'count(ALERTS{alertname="EtcdWalFsyncStalled",alertstate="firing"})', eval_time: 5m, exp_samples: [{ labels: '{}', value: 1 }] }
+      - { expr: 'group(ALERTS{alertname="EtcdWalFsyncStalled",alertstate="firing"})', eval_time: 5m, exp_samples: [{ labels: '{}', value: 1 }] }
   - name: 'EtcdWalFsyncStalled needs only the buckets, and pages for the third stall'
     interval: 1m
     input_series:
