@@ -46,6 +46,9 @@ internal sealed record DiskOperation(
     /// <summary>Returns the mean of the window or of the last few seconds, whichever is higher. Null if no operation completed.</summary>
     public TimeSpan? GetMean(MemberMetricsSummary metrics) => new[] { InWindow(metrics)?.Mean, Recent(metrics)?.Mean }.Max();
 
+    /// <summary>Returns the same for the latency between stalls.</summary>
+    public TimeSpan? GetUsual(MemberMetricsSummary metrics) => new[] { InWindow(metrics)?.Usual, Recent(metrics)?.Usual }.Max();
+
     /// <summary>Returns a lower bound of the slowest operation in the window, or null if none completed.</summary>
     public TimeSpan? GetLongest(MemberMetricsSummary metrics) => InWindow(metrics) is { Count: > 0 } all ? all.LongestAtLeast : null;
 

@@ -14,6 +14,8 @@ internal static partial class DegradationCauses
     /// <summary>The same for moving clients. They gain less, because they wait for the commit wherever they are.</summary>
     private const double ClientReliefFactor = 1.5;
 
+    private delegate TimeSpan? DiskStatistic(DiskOperation operation, MemberMetricsSummary metrics);
+
     /// <summary>Returns the step, or null if the figures are missing and the cause's own, conditional step applies.</summary>
     private static SlowDiskStep? CreateDiskStep(MemberWindow suspect, ClusterWindow window)
     {
@@ -26,7 +28,8 @@ internal static partial class DegradationCauses
 
         // An election or a missed sample does not change the step. The doubt about pauses ends without an estimate too.
         var previous = window.PreviousDiskStep;
-        var estimate = WriteEstimate.Create(window, member => MeasureDisk(member, suspect, window));
+        var statistic = SelectStatistic(suspect, window);
+        var estimate = WriteEstimate.Create(window, member => MeasureDisk(member, statistic, window));
         if (estimate is null || window.Leader is not { } leader || !estimate.Disks.ContainsKey(leader))
         {
             return previous is { MayBePausing: true } ? null : previous;
@@ -62,15 +65,26 @@ internal static partial class DegradationCauses
 
     private static MemberWindow? SelectSuccessor(MemberWindow leader, WriteEstimate estimate, ClusterWindow window)
     {
+        var fsync = window.Thresholds.WalFsync;
+
+        // A quorum covers for the stalls of one follower. A leader that is always slow is therefore also compared between stalls.
+        DiskStatistic usualLatency = (operation, metrics) => operation.GetUsual(metrics);
+        var usual = WriteEstimate.Create(window, member => MeasureDisk(member, usualLatency, window));
+        var isAlwaysSlow = usual?.Disks[leader].Delay >= fsync.Threshold.Warning;
+        WriteEstimate[] comparisons = isAlwaysSlow ? [estimate, usual!] : [estimate];
+
         var advised = window.FindMember(window.PreviousDiskStep?.Successor);
         var helpful = estimate.Disks.Keys
             .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !WaitsForCpu(voter, window))
             .Where(voter => !voter.Metrics.HasLongFsync || leader.Metrics.HasLongFsync) // A leader's stall causes an election.
-            .Where(voter => Exceeds(estimate.GetCommitTime(leader), estimate.GetCommitTime(voter), ReliefFactor, voter == advised))
+            .Where(voter => estimate.Disks[voter].Delay < estimate.Disks[leader].Delay)
+            .Where(voter => comparisons.Any(comparison =>
+                Exceeds(comparison.GetCommitTime(leader), comparison.GetCommitTime(voter), ReliefFactor, voter == advised)))
             .ToDictionary(voter => voter, voter => estimate.GetClientTime(voter, leader: voter));
 
-        // The name decides between similar voters, so that check and every exporter name the same one.
-        return helpful.Keys.OrderByDescending(voter => voter == advised)
+        // Nothing covers for a leader's stalls. The name decides between similar voters, so that check and every exporter agree.
+        return helpful.Keys.OrderBy(voter => fsync.GetLongest(voter.Metrics) >= fsync.Threshold.Critical)
+            .ThenByDescending(voter => voter == advised)
             .ThenBy(voter => helpful[voter] >= ClientReliefFactor * helpful.Values.Min())
             .ThenBy(voter => voter.Name, StringComparer.Ordinal)
             .FirstOrDefault();
@@ -84,19 +98,30 @@ internal static partial class DegradationCauses
     /// The mean is the steadier figure, but hides the stalls of a disk that is usually fast. The suspect decides which one is used for all
     /// members.
     /// </summary>
-    private static WriteEstimate.Disk? MeasureDisk(MemberWindow member, MemberWindow suspect, ClusterWindow window)
+    private static DiskStatistic SelectStatistic(MemberWindow suspect, ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
-        var commit = window.Thresholds.BackendCommit;
         var onlyStalls = suspect.Metrics.HasLongFsync && suspect.Metrics.WalFsync!.Usual < fsync.Threshold.Warning;
-        var usesMean = !onlyStalls && (fsync.IsSlowOnAverage(suspect.Metrics) || commit.IsSlowOnAverage(suspect.Metrics));
+        var isSlowOnAverage = fsync.IsSlowOnAverage(suspect.Metrics) || window.Thresholds.BackendCommit.IsSlowOnAverage(suspect.Metrics);
+        if (isSlowOnAverage && !onlyStalls)
+        {
+            return (operation, metrics) => operation.GetMean(metrics);
+        }
+
+        return (operation, metrics) => operation.GetLongest(metrics);
+    }
+
+    private static WriteEstimate.Disk? MeasureDisk(MemberWindow member, DiskStatistic statistic, ClusterWindow window)
+    {
+        if (statistic(window.Thresholds.WalFsync, member.Metrics) is not { } walFsync)
+        {
+            return null;
+        }
 
         // A commit makes two fsyncs. On a busy member, it also waits for the requests that use the backend, such as large lists.
         var isBusy = FindGrowth(member, window).Exists(change => change.Signal == Signals.Cpu);
-        var backendFsync = isBusy ? null : Measure(commit) / 2;
-        return Measure(fsync) is { } walFsync ? new WriteEstimate.Disk(walFsync, walFsync.AtLeast(backendFsync ?? TimeSpan.Zero)) : null;
-
-        TimeSpan? Measure(DiskOperation operation) => usesMean ? operation.GetMean(member.Metrics) : operation.GetLongest(member.Metrics);
+        var backendFsync = isBusy ? null : statistic(window.Thresholds.BackendCommit, member.Metrics) / 2;
+        return new WriteEstimate.Disk(walFsync, walFsync.AtLeast(backendFsync ?? TimeSpan.Zero));
     }
 
     /// <summary>Waiting for CPU prolongs fsyncs too. They point to the disk only if they take far longer than other work.</summary>
@@ -104,7 +129,10 @@ internal static partial class DegradationCauses
     {
         var metrics = leader.Metrics;
         var response = CpuEvidence.ExcludeCommitWait(metrics.ResponseTime, metrics) - metrics.NetworkDelay;
-        var cpuDelay = new[] { response, metrics.MeanGcPause }.Max() ?? TimeSpan.Zero;
+
+        // A member with enough CPU can also need tens of milliseconds to render its metrics.
+        var slowResponse = response >= LatencyLimits.StarvedResponse ? response : null;
+        var cpuDelay = new[] { slowResponse, metrics.MeanGcPause }.Max() ?? TimeSpan.Zero;
         return !Exceeds(diskDelay, cpuDelay, ReliefFactor, window.PreviousDiskStep?.Leader == leader.Label);
     }
 }

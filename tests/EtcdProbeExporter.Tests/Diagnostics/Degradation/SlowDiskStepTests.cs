@@ -118,13 +118,46 @@ public sealed class SlowDiskStepTests
         GetStep(Fsyncs(0.8), starved, Healthy).Should().StartWith("Transfer leadership to m3 ");
     }
 
-    [Fact]
-    public void Voter_whose_disk_stalls_does_not_take_over()
+    [Theory]
+    [InlineData(0.8)]
+    [InlineData(2)]
+    public void Voter_whose_disk_stalls_does_not_take_over(double stall)
     {
-        var stalling = Healthy with { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 10_000), (2, 1)) } };
+        var stalling = Healthy with { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 10_000), (stall, 1)) } };
 
         GetStep(Fsyncs(0.1), stalling, Healthy).Should().StartWith("Transfer leadership to m3 ");
     }
+
+    [Theory]
+    [InlineData(0.002, 0.002, "Transfer leadership to m3 *Move clients *members m1 and m2 *")]
+    [InlineData(0.06, 0.06, "Move clients *members m1 and m2 *")]
+    [InlineData(0.002, 1.5, "Move clients *members m1 and m2 *")]
+    public void Follower_that_stalls_prevents_a_transfer_only_if_it_is_also_slow_between_stalls(double usual, double recent, string step)
+    {
+        var metrics = Healthy.Metrics with
+        {
+            WalFsync = Disk((usual, 100), (1.5, 5)),
+            RecentWalFsync = Disk((recent, 8), (1.5, 1)),
+            HasRecurringLongFsyncs = true,
+        };
+
+        GetStep(Fsyncs(0.06), Healthy with { Metrics = metrics }, Healthy).Should().Match(step);
+    }
+
+    [Fact]
+    public void Follower_that_stalls_for_under_a_second_neither_prevents_a_transfer_nor_takes_over() =>
+        GetStep(Fsyncs(0.06), Stalls(0.8, usual: 0.002), Healthy).Should().StartWith("Transfer leadership to m3 ");
+
+    [Theory]
+    [InlineData(0.004, 0.001)]
+    [InlineData(0.03, 0.02)]
+    public void Leader_that_stalls_with_a_follower_does_not_hand_over(double leader, double follower) =>
+        GetStep(Stalls(1.5, leader), Stalls(1.5, follower), Healthy).Should().StartWith("Move clients ");
+
+    [Fact]
+    public void Voter_that_stalls_does_not_take_over_from_a_leader_that_is_faster_on_average() =>
+        GetStep(Fsyncs(0.03), Stalls(0.9, usual: 0.002), Healthy with { Metrics = Healthy.Metrics with { MeanGcPause = Seconds(0.08) } })
+            .Should().NotContain("move-leader");
 
     [Fact]
     public void Voter_that_only_the_exporter_cannot_use_leaves_the_transfer_to_the_reader()
@@ -148,12 +181,13 @@ public sealed class SlowDiskStepTests
         GetStep(Commits(0.2, fsync: 0.2), Commits(2), Commits(0.002)).Should().StartWith("Transfer leadership to m3 ");
 
     [Theory]
-    [InlineData(0.06, false)]
-    [InlineData(0.8, true)]
-    public void Leader_on_a_busy_machine_hands_over_only_if_CPU_cannot_explain_its_fsyncs(double fsync, bool transfers)
+    [InlineData(0.06, 0.1, false)]
+    [InlineData(0.06, 0.03, true)]
+    [InlineData(0.8, 0.1, true)]
+    public void Leader_on_a_busy_machine_hands_over_only_if_CPU_cannot_explain_its_fsyncs(double fsync, double response, bool transfers)
     {
         var members = new[] { fsync, 0.005, 0.005 }.Select(Fsyncs)
-            .Select(member => member with { Metrics = member.Metrics with { ResponseTime = Seconds(0.1) } });
+            .Select(member => member with { Metrics = member.Metrics with { ResponseTime = Seconds(response) } });
 
         GetStep([.. members]).Contains("move-leader", StringComparison.Ordinal).Should().Be(transfers);
     }
@@ -162,7 +196,7 @@ public sealed class SlowDiskStepTests
     public void Leader_on_a_busy_machine_does_not_keep_clients_on_a_much_slower_follower()
     {
         var members = new[] { 0.04, 0.4, 0.04 }.Select(Fsyncs)
-            .Select(member => member with { Metrics = member.Metrics with { ResponseTime = Seconds(0.03) } });
+            .Select(member => member with { Metrics = member.Metrics with { ResponseTime = Seconds(0.1) } });
 
         GetStep([.. members]).Should().Match("Move clients *member m2 *");
     }
@@ -227,6 +261,11 @@ public sealed class SlowDiskStepTests
     private static SimulatedCluster CreateFiveMembers() => new([.. Enumerable.Repeat(Healthy, 5)]);
 
     private static SimulatedMember Fsyncs(double seconds) => new(0.5) { Metrics = WithFsyncs(seconds) };
+
+    private static SimulatedMember Stalls(double seconds, double usual) => new(0.5)
+    {
+        Metrics = Healthy.Metrics with { WalFsync = Disk((usual, 100), (seconds, 8)), RecentWalFsync = Disk((usual, 20), (seconds, 2)) },
+    };
 
     private static SimulatedMember Commits(double seconds, double fsync = 0.001) => new(0.5)
     {
