@@ -66,28 +66,31 @@ internal static partial class DegradationCauses
     private static MemberWindow? SelectSuccessor(MemberWindow leader, WriteEstimate estimate, ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
-
-        // A quorum covers for the stalls of one follower. A leader that is always slow is therefore also compared between stalls.
         DiskStatistic usualLatency = (operation, metrics) => operation.GetUsual(metrics);
         var usual = WriteEstimate.Create(window, member => MeasureDisk(member, usualLatency, window));
-        var isAlwaysSlow = usual?.Disks[leader].Delay >= fsync.Threshold.Warning;
-        WriteEstimate[] comparisons = isAlwaysSlow ? [estimate, usual!] : [estimate];
-
         var advised = window.FindMember(window.PreviousDiskStep?.Successor);
         var helpful = estimate.Disks.Keys
             .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !WaitsForCpu(voter, window))
             .Where(voter => !voter.Metrics.HasLongFsync || leader.Metrics.HasLongFsync) // A leader's stall causes an election.
-            .Where(voter => estimate.Disks[voter].Delay < estimate.Disks[leader].Delay)
-            .Where(voter => comparisons.Any(comparison =>
-                Exceeds(comparison.GetCommitTime(leader), comparison.GetCommitTime(voter), ReliefFactor, voter == advised)))
+            .Where(voter => CommitsFaster(voter, estimate) || CommitsFasterBetweenStalls(voter))
             .ToDictionary(voter => voter, voter => estimate.GetClientTime(voter, leader: voter));
 
-        // Nothing covers for a leader's stalls. The name decides between similar voters, so that check and every exporter agree.
+        // A leader's stall delays every write. The name decides between similar voters, so that check and every exporter agree.
         return helpful.Keys.OrderBy(voter => fsync.GetLongest(voter.Metrics) >= fsync.Threshold.Critical)
             .ThenByDescending(voter => voter == advised)
             .ThenBy(voter => helpful[voter] >= ClientReliefFactor * helpful.Values.Min())
             .ThenBy(voter => voter.Name, StringComparer.Ordinal)
             .FirstOrDefault();
+
+        bool CommitsFaster(MemberWindow voter, WriteEstimate figures) =>
+            Exceeds(figures.GetCommitTime(leader), figures.GetCommitTime(voter), ReliefFactor, voter == advised);
+
+        // A quorum covers for a follower's stalls. They do not count if the leader is always slow, and the voter is never slower.
+        bool CommitsFasterBetweenStalls(MemberWindow voter) =>
+            usual is not null
+            && usual.Disks[leader].Delay >= fsync.Threshold.Warning
+            && fsync.GetLongest(voter.Metrics) <= fsync.GetLongest(leader.Metrics)
+            && CommitsFaster(voter, usual);
     }
 
     /// <summary>What held before needs only half the margin, so that the step does not change with each sample.</summary>

@@ -154,10 +154,11 @@ public sealed class SlowDiskStepTests
     public void Leader_that_stalls_with_a_follower_does_not_hand_over(double leader, double follower) =>
         GetStep(Stalls(1.5, leader), Stalls(1.5, follower), Healthy).Should().StartWith("Move clients ");
 
-    [Fact]
-    public void Voter_that_stalls_does_not_take_over_from_a_leader_that_is_faster_on_average() =>
-        GetStep(Fsyncs(0.03), Stalls(0.9, usual: 0.002), Healthy with { Metrics = Healthy.Metrics with { MeanGcPause = Seconds(0.08) } })
-            .Should().NotContain("move-leader");
+    [Theory]
+    [InlineData(0.4)]
+    [InlineData(0.9)]
+    public void Leader_that_is_evenly_slow_does_not_hand_over_if_both_followers_stall(double stall) =>
+        GetStep(Fsyncs(0.1), Stalls(stall, usual: 0.002), Stalls(stall, usual: 0.002)).Should().NotContain("move-leader");
 
     [Fact]
     public void Voter_that_only_the_exporter_cannot_use_leaves_the_transfer_to_the_reader()
