@@ -99,7 +99,15 @@ internal static class RemediationFaults
             async () =>
             {
                 await member.SetLogReadingAsync(enabled: false);
-                await DataFaults.CompactNowAsync(context);
+                try
+                {
+                    await DataFaults.CompactNowAsync(context);
+                }
+                catch (InvalidOperationException e)
+                {
+                    // The compaction only provokes a log line. The fault is in effect without it, and must be recorded.
+                    context.FaultLog.Write($"compaction failed: {e.Message}");
+                }
             },
             () => member.SetLogReadingAsync(enabled: true),
             FaultLocation.LogReader);
