@@ -81,15 +81,15 @@ receivers:
     slack_configs:
       - api_url: https://hooks.slack.com/services/YOUR/WEBHOOK/URL
         send_resolved: true
-        title: '{{ block "etcd.slack.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
+        title: '{{ block "etcd.slack.title" . }}{{ end }} [{{ (index (or .Alerts.Firing .Alerts) 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
         title_link: '{{ block "etcd.slack.title_link" . }}{{ end }}'
-        fallback: '{{ block "etcd.slack.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
+        fallback: '{{ block "etcd.slack.title" . }}{{ end }} [{{ (index (or .Alerts.Firing .Alerts) 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
         text: '{{ block "etcd.slack.text" . }}{{ end }}'
         mrkdwn_in: [pretext] # Not text, so that * and _ in a name are not formatting.
   - name: pagerduty
     pagerduty_configs:
       - routing_key: YOUR-INTEGRATION-KEY
-        description: '{{ block "etcd.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
+        description: '{{ block "etcd.title" . }}{{ end }} [{{ (index (or .Alerts.Firing .Alerts) 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
         details: { firing: '{{ block "etcd.text" . }}{{ end }}', resolved: "" }
   - name: email
     email_configs:
@@ -97,6 +97,6 @@ receivers:
         from: alertmanager@example.com
         smarthost: smtp.example.com:587
         send_resolved: true
-        headers: { Subject: '{{ block "etcd.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]' }
+        headers: { Subject: '{{ block "etcd.title" . }}{{ end }} [{{ (index (or .Alerts.Firing .Alerts) 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]' }
         text: '{{ block "etcd.text" . }}{{ end }}'
         html: ""

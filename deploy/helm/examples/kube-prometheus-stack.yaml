@@ -28,5 +28,5 @@ alertmanager:
       - name: pager
         pagerduty_configs:
           - routing_key: YOUR-INTEGRATION-KEY # EDIT
-            description: '{{ block "etcd.title" . }}{{ end }} [{{ (index .Alerts 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
+            description: '{{ block "etcd.title" . }}{{ end }} [{{ (index (or .Alerts.Firing .Alerts) 0).Labels.alertname }}{{ if not .CommonLabels.alertname }} and others{{ end }} in {{ with .CommonLabels.cluster }}{{ urlquery . }}/{{ end }}{{ urlquery (or .CommonLabels.etcd_cluster .CommonLabels.job) }}]'
             details: { firing: '{{ block "etcd.text" . }}{{ end }}', resolved: "" }

@@ -98,6 +98,28 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    public async Task Title_names_an_alert_that_still_fires()
+    {
+        var first = CreateAlert("A", "First. Do now: Old step.", diagnosis: "", step: "");
+        await using var inbox = await NotificationInbox.StartAsync();
+        await using var webhook = await WebhookReceiver.StartAsync();
+        await using var alertmanager =
+            await AlertmanagerProcess.StartAsync(inbox.Connect(AcceleratedRules.CreateAlertmanagerConfig(webhook.Url)));
+        await PostAsync(alertmanager, first, CreateAlert("B", "Second. Do now: Step.", diagnosis: "", step: ""));
+        await AwaitTitleAsync("[A and others in prod]");
+
+        await PostAsync(alertmanager, first with { EndsAt = DateTime.UtcNow });
+
+        await AwaitTitleAsync("(1 resolved, 1 still firing) [B and others in prod]");
+
+        Task AwaitTitleAsync(string ending) => Condition.EventuallyAsync(
+            () => Task.FromResult(inbox.Latest),
+            latest => latest.Values.Count(notification => notification.Title.EndsWith(ending, StringComparison.Ordinal)) == 3,
+            Condition.Deadline,
+            $"every title ends with {ending}");
+    }
+
+    [ToolFact("prometheus-alertmanager")]
     public async Task Slack_title_links_to_the_status_page() =>
         (await NotifyAsync(CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink.Should()
             .Be("http://x:10379/");
@@ -187,5 +209,6 @@ public sealed class NotificationTemplateTests
         response.EnsureSuccessStatusCode();
     }
 
-    private sealed record PostedAlert(Dictionary<string, string> Labels, Dictionary<string, string> Annotations, DateTime StartsAt);
+    private sealed record PostedAlert(
+        Dictionary<string, string> Labels, Dictionary<string, string> Annotations, DateTime StartsAt, DateTime? EndsAt = null);
 }
