@@ -78,7 +78,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is high."
-              description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it."
+              description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
@@ -161,7 +161,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member m1 (prod): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it."
+              description: "Member m1 (prod): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
@@ -244,7 +244,7 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is high."
-              description: "Member m1 (prod): p99 backend commit latency is about 63.68ms (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it."
+              description: "Member m1 (prod): p99 backend commit latency is about 63.68ms (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
@@ -327,7 +327,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is very high."
-              description: "Member m1 (prod): the slowest backend commits take about 512ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it."
+              description: "Member m1 (prod): the slowest backend commits take about 512ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
@@ -376,7 +376,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member a:2379 (etcd): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it."
+              description: "Member a:2379 (etcd): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"

@@ -50,7 +50,7 @@ public sealed class MinimalRulesTests
             .Distinct().Should().ContainSingle().Which;
 
         RuleFiles.Alerts.Where(rule => rule.Alert == alert).Should().HaveCount(2)
-            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Contain(step.Split(" Move no clients")[0]));
+            .And.AllSatisfy(rule => rule.Annotations["description"].Should().Contain(step));
     }
 
     /// <summary>No diagnosis replaces these steps, and the check subcommand does not know of a rollback.</summary>

@@ -30,7 +30,7 @@ groups:
           summary: etcd member WAL fsync latency is high.
           description: >-
             ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.ticket}).
-            Do now: ${member_step_or_default}
+            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
         ## SlowDiskStep has the same three parts, and answers the two conditions from the members' metrics.
@@ -61,7 +61,7 @@ groups:
           summary: etcd member WAL fsync latency is very high.
           description: >-
             ${member}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
-            Do now: ${member_step_or_default}
+            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
       ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
@@ -127,7 +127,7 @@ groups:
           summary: etcd member backend commit latency is high.
           description: >-
             ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.ticket}).
-            Do now: ${member_step_or_default}
+            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
         first_steps: *slow_disk_steps
@@ -152,7 +152,7 @@ groups:
           summary: etcd member backend commit latency is very high.
           description: >-
             ${member}: the slowest backend commits take about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
-            Do now: ${member_step_or_default}
+            Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
       # Pages if a member with a leader has neither completed an fsync nor committed a proposal, while another member has committed some. A hung

@@ -116,6 +116,10 @@ diagnosed_step_or_check: '${diagnosed_step_or}Run etcd-probe-exporter check.{{ e
 explained_step_or_check: '${explained_step_or}Run etcd-probe-exporter check.{{ end }}'
 member_step_or_check: '${member_step_or}Run etcd-probe-exporter check.{{ end }}'
 
+# Follows an own step that moves clients. No diagnosis replaces that step if the exporter has restarted since it saw the data differ, and the
+# alert about the data arrives in another notification.
+unless_data_differs: Move no clients while another alert reports a split brain or inconsistent data.
+
 # Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster.
 # Without one, runbook_url is the command that prints the runbook, and dashboard_url is a Grafana path.
 # exporter_url opens a range action, so it must be followed by {{ else }} ... {{ end }}.
