@@ -55,18 +55,19 @@ groups:
 
       # An fsync took over 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
       # The first half only provides the length: the time that the member spent in fsyncs between two scrapes.
-      # The last two conditions keep ordinary fsyncs from counting if one bucket lacks earlier samples, or the latest one, as with remote write.
+      # The last condition counts again, from only the scrapes that have both buckets. Remote write and relabeling can deliver one without the other.
+      # The first count is needed too, because VictoriaMetrics takes a new target's small total of past stalls for an increase.
       - alert: EtcdWalFsyncStalled
         expr: |
           (max_over_time(idelta(etcd_disk_wal_fsync_duration_seconds_sum[5m])[5m:1s]) > 8.192
             or 0 * sum without (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}))
           and increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m])
             - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[5m]) >= 1
-          and max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m])
-            > ignoring (le) max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[5m])
-          unless ignoring (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} unless ignoring (le)
-            timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
-              == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}))
+          and ignoring (le) increase((
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} - ignoring (le) etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}
+              and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
+                == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
+          )[5m:5s]) >= 1
         labels: { severity: warning }
         annotations:
           summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
@@ -81,11 +82,11 @@ groups:
         expr: |
           increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[15m])
             - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[15m]) >= 3
-          and max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[15m])
-            > ignoring (le) max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[15m])
-          unless ignoring (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} unless ignoring (le)
-            timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
-              == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}))
+          and ignoring (le) increase((
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} - ignoring (le) etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}
+              and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
+                == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
+          )[15m:5s]) >= 3
         labels: { severity: critical }
         annotations:
           summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.

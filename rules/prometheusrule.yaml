@@ -1466,7 +1466,8 @@ spec:
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Warns at once after an fsync above 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
     # The first operand only provides the length: the time that the member spent in fsyncs between two scrapes.
-    # The last two lines keep ordinary fsyncs from counting if one bucket lacks earlier samples, or the latest one, as with remote write.
+    # The last condition counts again, from only the scrapes that have both buckets. Remote write and relabeling can deliver one without the other.
+    # The first count is needed too, because VictoriaMetrics takes a new target's small total of past stalls for an increase.
     - alert: EtcdWalFsyncStalled
       expr: |-
         label_replace(label_join(
@@ -1474,8 +1475,10 @@ spec:
             max_over_time(idelta(etcd_disk_wal_fsync_duration_seconds_sum[5m])[5m:1s]) > 8.192
               or 0 * sum without (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
           ) and increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[5m]) >= 1
-            and max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[5m]) > ignoring (le) max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[5m])
-            unless ignoring (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} unless ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})),
+            and ignoring (le) increase((
+              etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} - ignoring (le) etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}
+                and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
+            )[5m:5s]) >= 1,
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       keep_firing_for: 2m
       labels:
@@ -1493,8 +1496,10 @@ spec:
       expr: |-
         label_replace(label_join(
           increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[15m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[15m]) >= 3
-            and max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[15m]) > ignoring (le) max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}[15m])
-            unless ignoring (le) (etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} unless ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})),
+            and ignoring (le) increase((
+              etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} - ignoring (le) etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"}
+                and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
+            )[15m:5s]) >= 3,
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       keep_firing_for: 2m
       labels:

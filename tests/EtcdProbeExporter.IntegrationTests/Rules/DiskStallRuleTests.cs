@@ -96,6 +96,36 @@ public sealed class DiskStallRuleTests
         }
     }
 
+    /// <summary>Each value is one scrape, from the fault on. The two buckets differ by the number of stalls.</summary>
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("100 200 300 400 500", "100 200 300 400", null, null)] // Remote write fails in the middle of a scrape
+    [InlineData("100 200 301 401 501", "100 200 300 400", 30, null)] // The same after one stall
+    [InlineData("101 201 301 401 501 601", "_ _ _ 400 500 600", null, null)] // A keep-list gains the bucket, long after a stall
+    [InlineData("100 200 301 401 502 602 703", "100 200 _ 400 500 600 700", 45, 90)] // A sample is lost
+    [InlineData("100 200 301 stale 10 111 stale 10 111", "100 200 300 stale 10 110 stale 10 110", 30, 120)] // etcd exits each time
+    public async Task Only_real_stalls_count_if_scrapes_are_incomplete(string allFsyncs, string shortFsyncs, int? warnsAt, int? pagesAt)
+    {
+        var history = TimeSpan.FromMinutes(15);
+        var earlierScrapes = (int)((history + Recording.FaultAt) / Recording.ScrapeInterval);
+        RecordedSeries[] series = [CreateBucket("+Inf", allFsyncs), CreateBucket("8.192", shortFsyncs)];
+
+        foreach (var rules in BothSets)
+        {
+            var fired = await RecordingReplay.RunAsync(series, history + Recording.FaultAt + FaultLength, [rules], history);
+
+            var stalls = fired.Where(alert => alert.Name == "EtcdWalFsyncStalled").ToList();
+            (stalls.Find(alert => !alert.Pages)?.After.TotalSeconds).Should().Be(warnsAt, rules);
+            (stalls.Find(alert => alert.Pages)?.After.TotalSeconds).Should().Be(pagesAt, rules);
+        }
+
+        RecordedSeries CreateBucket(string bound, string scrapes)
+        {
+            var name = $"{Fsyncs}_bucket{{instance=\"m0\",le=\"{bound}\"}}";
+            var values = scrapes.Split(' ');
+            return new(RecordedSeries.MemberTarget, TimeSpan.Zero, name, [.. Enumerable.Repeat(values[0], earlierScrapes), .. values]);
+        }
+    }
+
     private static async Task<List<FiredAlert>> FindPagesAsync(IEnumerable<RecordedSeries> series, string rules) =>
         [.. (await RecordingReplay.RunAsync(series, History + Recording.FaultAt + FaultLength, [rules], History)).Where(a => a.Pages)];
 

@@ -67,7 +67,8 @@ groups:
       ## --leader-elect-renew-deadline of kube-controller-manager and kube-scheduler, and retry_timeout of Patroni.
       # Warns at once after an fsync above 8.192s, the highest bucket bound. Kubernetes's controllers and Patroni give up their leases after 10s.
       # The first operand only provides the length: the time that the member spent in fsyncs between two scrapes.
-      # The last two lines keep ordinary fsyncs from counting if one bucket lacks earlier samples, or the latest one, as with remote write.
+      # The last condition counts again, from only the scrapes that have both buckets. Remote write and relabeling can deliver one without the other.
+      # The first count is needed too, because VictoriaMetrics takes a new target's small total of past stalls for an increase.
       - alert: EtcdWalFsyncStalled
         role: ticket
         expr: |-
@@ -76,8 +77,9 @@ groups:
               max_over_time(idelta(etcd_disk_wal_fsync_duration_seconds_sum{${etcd_selector}}[${range_5m}])[${range_5m}:1s]) > 8.192
                 or 0 * sum without (le) (etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"})
             ) and increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[${range_5m}]) >= 1
-              and max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[${range_5m}]) > ignoring (le) max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[${range_5m}])
-              unless ignoring (le) (etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"} unless ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"})),
+              and ignoring (le) increase((
+                ${stalled_fsyncs}
+              )[${range_5m}:5s]) >= 1,
           ${end_with_node}
         labels:
           severity: warning
@@ -97,8 +99,9 @@ groups:
         expr: |-
           ${with_node}
             increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[15m]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[15m]) >= 3
-              and max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[15m]) > ignoring (le) max_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}[15m])
-              unless ignoring (le) (etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"} unless ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"})),
+              and ignoring (le) increase((
+                ${stalled_fsyncs}
+              )[15m:5s]) >= 3,
           ${end_with_node}
         labels:
           severity: critical

@@ -66,6 +66,11 @@ disk_histograms: >-
   etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"} and
   etcd_disk_backend_commit_duration_seconds_bucket{${etcd_selector},le="+Inf"}
 
+# A member's total of fsyncs above the highest bucket bound. It is absent while the latest samples of the two buckets are from different scrapes.
+stalled_fsyncs: |-
+  etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"} - ignoring (le) etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"}
+          and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="8.192"})
+
 # Keeps the series whose labels match no probed cluster. The range bridges an exporter's failed scrapes.
 outside_probed_clusters: 'unless on (${cluster_labels}) last_over_time(etcd_probe_endpoint_configured{${probe_selector}}[10m])'
 
