@@ -14,6 +14,9 @@ internal static partial class DegradationCauses
     /// <summary>The same for moving clients. They gain less, because they wait for the commit wherever they are.</summary>
     private const double ClientReliefFactor = 1.5;
 
+    /// <summary>A write through a slow member can wait for an earlier WAL fsync, its own, and the two of a backend commit.</summary>
+    private const int MaxFsyncsPerWrite = 4;
+
     private delegate TimeSpan? DiskStatistic(DiskOperation operation, MemberMetricsSummary metrics);
 
     /// <summary>Returns the step, or null if the figures are missing and the cause's own, conditional step applies.</summary>
@@ -21,13 +24,15 @@ internal static partial class DegradationCauses
     {
         var fsync = window.Thresholds.WalFsync;
         var metrics = suspect.Metrics;
+        var previous = window.PreviousDiskStep;
         if (fsync.GetSeverity(metrics) == Severity.Warning && !fsync.IsSlowOnAverage(metrics) && !metrics.HasLongFsync)
         {
-            return new SlowDiskStep { MayBePausing = true };
+            // The mean also drops between the bursts of a disk that is known to be slow.
+            var isKnownToBeSlow = previous?.MembersToLeave.Contains(suspect.Name) == true;
+            return isKnownToBeSlow ? previous : new SlowDiskStep { MayBePausing = true };
         }
 
         // An election or a missed sample does not change the step. The doubt about pauses ends without an estimate too.
-        var previous = window.PreviousDiskStep;
         var statistic = SelectStatistic(suspect, window);
         var estimate = WriteEstimate.Create(window, member => MeasureDisk(member, statistic, window));
         if (estimate is null || window.Leader is not { } leader || !estimate.Disks.ContainsKey(leader))
@@ -46,19 +51,13 @@ internal static partial class DegradationCauses
         }
 
         var successor = slow.ContainsKey(leader) ? SelectSuccessor(leader, estimate, window) : null;
-        var times = estimate.Disks.Keys.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));
-        var toLeave = slow.Keys.Where(member =>
-            Exceeds(times[member], times.Values.Min(), ClientReliefFactor, previous?.MembersToLeave.Contains(member.Name) == true))
-            .ToList();
-
-        // A distant member can be slower for clients although its disk is fast.
-        var isAnyOtherSlower = times.Keys.Except(toLeave).Any(other => toLeave.Exists(member => times[other] >= times[member]));
+        var (toLeave, destination) = SelectClientMoves(slow.Keys, successor ?? leader, estimate, window);
         return new SlowDiskStep
         {
             Leader = isLeaderBusy ? null : leader.Label,
             Successor = successor?.Label,
             MembersToLeave = [.. toLeave.Select(member => member.Name).Order(StringComparer.Ordinal)],
-            Destination = isAnyOtherSlower ? times.MinBy(member => member.Value).Key.Name : null,
+            Destination = destination?.Name,
             AreSlowTogether = areSlowTogether,
         };
     }
@@ -72,6 +71,7 @@ internal static partial class DegradationCauses
         var helpful = estimate.Disks.Keys
             .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !WaitsForCpu(voter, window))
             .Where(voter => !voter.Metrics.HasLongFsync || leader.Metrics.HasLongFsync) // A leader's stall causes an election.
+            .Where(voter => !fsync.HasFrequentStalls(voter.Metrics) || !StallsLonger(voter, leader, fsync))
             .Where(voter => CommitsFaster(voter, estimate) || CommitsFasterBetweenStalls(voter))
             .ToDictionary(voter => voter, voter => estimate.GetClientTime(voter, leader: voter));
 
@@ -92,6 +92,47 @@ internal static partial class DegradationCauses
             && fsync.GetLongest(voter.Metrics) <= fsync.GetLongest(leader.Metrics)
             && CommitsFaster(voter, usual);
     }
+
+    /// <summary>Returns the members whose clients should move, and a destination unless any other member will do.</summary>
+    private static (List<MemberWindow> ToLeave, MemberWindow? Destination) SelectClientMoves(
+        IEnumerable<MemberWindow> slow, MemberWindow leader, WriteEstimate estimate, ClusterWindow window)
+    {
+        var fsync = window.Thresholds.WalFsync;
+        var times = estimate.Disks.Keys.ToDictionary(member => member, member => estimate.GetClientTime(member, leader));
+        var toLeave = slow.Where(member => times.Keys.Any(other => IsWorthMoving(other, member))).ToList();
+
+        // A distant member can be slower for clients although its disk is fast.
+        var others = times.Keys.Except(toLeave).ToList();
+        var better = others.FindAll(other => toLeave.TrueForAll(member => times[other] < times[member] && !AddsStalls(other, member)));
+        if (better.Count == others.Count)
+        {
+            return (toLeave, null);
+        }
+
+        // The fastest of several similar members changes with each sample.
+        return (toLeave, better.Contains(leader) ? leader : better.MinBy(member => times[member]));
+
+        // One stall is a reason to prefer another destination, but not to stay on a slow disk.
+        bool IsWorthMoving(MemberWindow to, MemberWindow from)
+        {
+            var wasAdvised = window.PreviousDiskStep?.MembersToLeave.Contains(from.Name) == true;
+            var keepsAddingStalls = fsync.HasFrequentStalls(to.Metrics) && AddsStalls(to, from);
+            return !keepsAddingStalls && Exceeds(times[from], times[to], ClientReliefFactor, wasAdvised);
+        }
+
+        // Clients wait for the leader's stalls wherever they are.
+        bool AddsStalls(MemberWindow to, MemberWindow from) => StallsLonger(to, from, fsync) && StallsLonger(to, leader, fsync);
+    }
+
+    /// <summary>
+    /// Returns whether a member has stalled for longer than any write through the other takes. The estimate misses that on a busy
+    /// member, whose stalls barely raise the mean.
+    /// </summary>
+    private static bool StallsLonger(MemberWindow member, MemberWindow other, DiskOperation fsync) =>
+        fsync.GetLongest(member.Metrics) is { } longest
+        && longest >= fsync.StallLength
+        && longest >= ReliefFactor * fsync.GetLongest(other.Metrics)
+        && longest > MaxFsyncsPerWrite * fsync.GetP99(other.Metrics);
 
     /// <summary>What held before needs only half the margin, so that the step does not change with each sample.</summary>
     private static bool Exceeds(TimeSpan value, TimeSpan other, double factor, bool heldBefore) =>

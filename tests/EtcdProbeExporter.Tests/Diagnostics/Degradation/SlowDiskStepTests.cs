@@ -160,6 +160,46 @@ public sealed class SlowDiskStepTests
     public void Leader_that_is_evenly_slow_does_not_hand_over_if_both_followers_stall(double stall) =>
         GetStep(Fsyncs(0.1), Stalls(stall, usual: 0.002), Stalls(stall, usual: 0.002)).Should().NotContain("move-leader");
 
+    [Theory]
+    [InlineData(0.06, 0.9, 6, "Reduce other I/O *")]
+    [InlineData(0.06, 1.5, 6, "Reduce other I/O *")]
+    [InlineData(0.06, 0.9, 1, "Transfer leadership to m2 *Move clients *member m1 to the faster members. *")]
+    [InlineData(0.2, 0.7, 6, "Transfer leadership to m2 *Move clients *member m1 to the faster members. *")]
+    public void Busy_followers_get_no_work_if_they_keep_stalling_for_much_longer(double leader, double stall, int count, string step) =>
+        GetStep(Fsyncs(leader), BusyWithStalls(stall, count), BusyWithStalls(stall, count)).Should().Match(step);
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(6)]
+    public void Clients_are_sent_to_the_follower_that_does_not_stall(int stalls) =>
+        GetStep(Fsyncs(0.06), BusyWithStalls(1.5, stalls), Healthy).Should().Match("Transfer leadership to m3 *member m1 to m3. *");
+
+    [Fact]
+    public void One_outlier_of_a_slow_leader_does_not_send_work_to_followers_that_stall()
+    {
+        var leader = Fsyncs(0.06) with { Metrics = WithFsyncs(0.06) with { WalFsync = Disk((0.06, 800), (0.15, 1)) } };
+
+        GetStep(leader, BusyWithStalls(0.9, count: 6), BusyWithStalls(0.9, count: 6)).Should().StartWith("Reduce other I/O ");
+    }
+
+    [Fact]
+    public void Clients_leave_a_slow_follower_if_the_leaders_stalls_reach_them_anyway() =>
+        GetStep(BusyWithStalls(0.9, count: 6), Fsyncs(0.1), BusyWithStalls(0.9, count: 6)).Should().Match("Move clients *member m2 *");
+
+    [Fact]
+    public void Relief_stays_between_the_bursts_of_a_disk()
+    {
+        var between = Healthy.Metrics with
+        {
+            WalFsync = Disk((0.003, 1000), (0.3, 40)),
+            RecentWalFsync = Disk((0.003, 100), (0.3, 4)),
+            BackendCommit = Disk((0.006, 300), (0.6, 15)),
+        };
+        var step = GetStep(Fsyncs(0.3), Healthy, Healthy);
+
+        GetStep(Fsyncs(0) with { Metrics = between }, Healthy, Healthy).Should().Be(step).And.StartWith(Phrases.TransferLeadership);
+    }
+
     [Fact]
     public void Voter_that_only_the_exporter_cannot_use_leaves_the_transfer_to_the_reader()
     {
@@ -267,6 +307,10 @@ public sealed class SlowDiskStepTests
     {
         Metrics = Healthy.Metrics with { WalFsync = Disk((usual, 100), (seconds, 8)), RecentWalFsync = Disk((usual, 20), (seconds, 2)) },
     };
+
+    /// <summary>The stalls are so few among the fsyncs that they barely raise the mean.</summary>
+    private static SimulatedMember BusyWithStalls(double seconds, int count) =>
+        Healthy with { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 3000), (seconds, count)) } };
 
     private static SimulatedMember Commits(double seconds, double fsync = 0.001) => new(0.5)
     {
