@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Generator;
 
@@ -8,19 +9,18 @@ internal static class CauseReference
 {
     public static string Generate()
     {
-        var causes = EndpointCauses.All.GroupBy(cause => cause.Name).OrderBy(variants => variants.Key, StringComparer.Ordinal)
-            .ToLookup(variants => variants.First().RequiredEvidence.Length > 0);
+        var causes = CauseCatalog.Endpoint.GroupBy(cause => cause.Name).OrderBy(variants => variants.Key, StringComparer.Ordinal)
+            .ToLookup(variants => variants.First().HasEvidence);
         var observed = causes[false].Select(
             variants => $"| `{variants.Key}` | {string.Join(", or ", variants.Select(cause => cause.PresentTense).Distinct())} |");
-        var cluster = ClusterCauses.All.Select(cause => $"| `{cause.Name}` | {cause.PresentTense} | {FormatAction(cause)} |");
-        var latent = typeof(LatentCauses).GetFields().Select(field => (Cause)field.GetValue(null)!);
+        var cluster = CauseCatalog.Cluster.Select(cause => $"| `{cause.Name}` | {cause.PresentTense} | {FormatAction(cause)} |");
         return $"""
             # Cause reference
 
             This page lists the values of the `cause` label of `etcd_probe_endpoint_cause_info` and `etcd_probe_cluster_cause_info`. The
             cluster's label can have any of them: it is the cause of the [first step](operating.md#first-steps).
 
-            It is generated from `src/EtcdProbeExporter/Diagnostics/Causes` by `./eng/generate.sh`.
+            It is generated from `src/EtcdProbeExporter/Diagnostics/Checks` by `./eng/generate.sh`.
 
             ## Causes with evidence
 
@@ -37,7 +37,7 @@ internal static class CauseReference
 
             | Cause | Required evidence | First step |
             |---|---|---|
-            {FormatRows(DegradationCauses.All)}
+            {FormatRows(CauseCatalog.Degradation)}
 
             ## The whole cluster
 
@@ -51,7 +51,7 @@ internal static class CauseReference
 
             | Cause | Required evidence | First step |
             |---|---|---|
-            {FormatRows(latent)}
+            {FormatRows(CauseCatalog.Latent)}
 
             ## Cause not determined
 

@@ -1,5 +1,5 @@
 using System.Text;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;

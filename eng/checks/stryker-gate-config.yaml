@@ -4,7 +4,7 @@ stryker-config:
   project: EtcdProbeExporter.csproj
   configuration: Debug
   mutate:
-    - Diagnostics/DisruptionGate.cs
+    - Diagnostics/Advice/DisruptionGate.cs
   test-case-filter: FullyQualifiedName~DisruptionGateTests
   mutation-level: Standard
   coverage-analysis: perTest

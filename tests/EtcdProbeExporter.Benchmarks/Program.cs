@@ -1,7 +1,7 @@
 using System.Globalization;
 using BenchmarkDotNet.Running;
 using EtcdProbeExporter.Benchmarks;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 // "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober if it is specified.
 // "frozen" measures the exporter while one member of every cluster is frozen. "delays" measures the effect of misbehaving servers

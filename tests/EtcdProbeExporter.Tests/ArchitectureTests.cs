@@ -7,6 +7,51 @@ public sealed partial class ArchitectureTests
 {
     private static readonly SourceFile[] SourceFiles = ReadSourceFiles("src");
 
+    /// <summary>
+    /// The subdirectories of each parent, lowest first. Each may use only those before it, and the parent's own files may use them all.
+    /// </summary>
+    public static TheoryData<string, string[]> Layers => new()
+    {
+        {
+            "src/EtcdProbeExporter.Core",
+            ["Common", "Configuration", "Etcd", "Probing", "Health", "Monitoring", "Metrics", "Web", "Hosting"]
+        },
+        {
+            "src/EtcdProbeExporter",
+            [
+                "Common", "Parsing", "Alerting", "Logging", "Configuration", "Probing", "Diagnostics", "Metrics", "Upgrade", "Incidents",
+                "Runbooks", "Reports", "StatusPage", "Web", "Cli", "Hosting",
+            ]
+        },
+        { "src/EtcdProbeExporter/Diagnostics", ["Model", "Tracking", "Checks", "Advice"] },
+        {
+            "src/EtcdProbeExporter/Diagnostics/Checks",
+            [
+                "Evidence", "Space", "Data", "Releases", "Network", "Load", "LeasesAndWatches", "Credentials", "Consensus", "Membership",
+                "Lifecycle", "Exporter", "Latency", "Disk",
+            ]
+        },
+    };
+
+    [Theory]
+    [MemberData(nameof(Layers))]
+    public void Directory_uses_only_the_directories_listed_before_it(string parent, string[] directories)
+    {
+        string[] layers = [.. directories, ""];
+        var files = SourceFiles.Where(file => file.Path.StartsWith($"{parent}/", StringComparison.Ordinal)).ToList();
+
+        var violations =
+            from file in files
+            from used in files
+            where layers.IndexOf(GetDirectory(used)) > layers.IndexOf(GetDirectory(file)) && file.Uses(used)
+            select $"{file.Path} uses {used.Path}";
+
+        files.Select(GetDirectory).Append("").Distinct().Should().BeEquivalentTo(layers);
+        string.Join('\n', violations).Should().BeEmpty();
+
+        string GetDirectory(SourceFile file) => file.Path[(parent.Length + 1)..].Split('/') is [var first, _, ..] ? first : "";
+    }
+
     /// <summary>The lists in eng/banned forbid direct access to files, the process, the clock and sockets everywhere else.</summary>
     [Fact]
     public void Only_the_listed_files_suppress_the_check_for_banned_APIs() =>
@@ -79,5 +124,30 @@ public sealed partial class ArchitectureTests
     [GeneratedRegex("""\x22(\\.|[^\x22\\\n])*\x22""")]
     private static partial Regex StringLiteral();
 
-    private sealed record SourceFile(string Path, string Text);
+    [GeneratedRegex(@"(^|\s)//.*")]
+    private static partial Regex Comment();
+
+    [GeneratedRegex(@"(?m)^(?:internal|public) (?:[a-z]+ )+([A-Z]\w*)")]
+    private static partial Regex TypeDeclaration();
+
+    [GeneratedRegex(@"(?m)^namespace EtcdProbeExporter\.(.+);")]
+    private static partial Regex NamespaceDeclaration();
+
+    private sealed record SourceFile(string Path, string Text)
+    {
+        private string Code => field ??= Comment().Replace(Text, "");
+
+        private string Namespace => field ??= NamespaceDeclaration().Match(Code).Groups[1].Value;
+
+        private HashSet<string> Words => field ??= [.. Word().Matches(Code).Select(match => match.Value)];
+
+        private string[] Types => field ??= [.. TypeDeclaration().Matches(Code).Select(match => match.Groups[1].Value)];
+
+        /// <summary>
+        /// Returns whether this file names both a type and the namespace of the other. The using directives alone do not show that, because
+        /// the projects share namespaces, and a parent namespace needs no directive.
+        /// </summary>
+        public bool Uses(SourceFile other) =>
+            Words.Overlaps(other.Types) && Regex.IsMatch(Code, $@"\b{Regex.Escape(other.Namespace)}[.;]");
+    }
 }

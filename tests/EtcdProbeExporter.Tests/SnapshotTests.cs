@@ -1,6 +1,7 @@
 using System.Text;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Incidents;

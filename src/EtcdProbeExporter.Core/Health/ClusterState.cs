@@ -55,7 +55,7 @@ internal sealed record ClusterState(
     /// <summary>The result of the latest hash comparison between the members, or null if there has been none.</summary>
     public HashComparisonResult? HashComparison { get; init; }
 
-    /// <summary>The results of the cluster-wide probes that the host has added. See <see cref="IEvidenceCollector"/>.</summary>
+    /// <summary>The results of the cluster-wide probes that the host has added. See <c>IEvidenceCollector</c>.</summary>
     public OptionalProbeResults OptionalResults { get; init; }
 
     /// <summary>The endpoints that belong to the cluster, with each member once.</summary>

@@ -2,7 +2,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Monitoring;
-using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Hosting;
 

@@ -5,7 +5,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Monitoring;
 

@@ -5,9 +5,9 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Probing.Optional;
+namespace EtcdProbeExporter.Monitoring;
 
 /// <summary>
 /// Compares the data hashes of all members. A mismatch is reported only if a second comparison confirms it, because a single comparison can

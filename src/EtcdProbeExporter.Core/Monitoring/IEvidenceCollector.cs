@@ -1,8 +1,8 @@
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Probing.Optional;
+namespace EtcdProbeExporter.Monitoring;
 
 /// <summary>
 /// Collects evidence that concerns the whole cluster or that an evaluation calls for, such as data hashes or the age of backups. A

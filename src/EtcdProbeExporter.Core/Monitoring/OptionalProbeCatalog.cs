@@ -1,7 +1,7 @@
-using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Probing.Optional;
+namespace EtcdProbeExporter.Monitoring;
 
 /// <summary>Lists the probes that run in addition to put, get and status. A host can add its own to <see cref="Core"/>.</summary>
 /// <remarks>
@@ -13,29 +13,8 @@ namespace EtcdProbeExporter.Probing.Optional;
 internal sealed record OptionalProbeCatalog(
     IReadOnlyList<OptionalProbeRegistration> Endpoint, IReadOnlyList<Func<ClusterMonitor, IEvidenceCollector>> Collectors)
 {
-    private static readonly OptionalProbeRegistration[] CoreEndpointProbes =
-    [
-        // These three require real puts: granting a lease is a write, and only a put produces a watch event or stores a value.
-        new(endpoint => new LeaseProbe(endpoint))
-        {
-            IsEnabled = options => options is { Lease: true, Write: WriteMode.Put },
-            Operation = ProbeOperation.Lease,
-        },
-        new(endpoint => new WatchProbe(endpoint))
-        {
-            IsEnabled = options => options is { Watch: true, Write: WriteMode.Put },
-            Operation = ProbeOperation.Watch,
-        },
-        new(endpoint => new LargeValueProbe(endpoint)) { IsEnabled = options => options is { LargeValueEvery: > 0, Write: WriteMode.Put } },
-
-        new(endpoint => new PeerCertificateProbe(endpoint)),
-        new(endpoint => new NewConnectionProbe(endpoint)),
-        new(endpoint => new NetworkDelayProbe(endpoint)),
-        new(endpoint => new HandshakeProbe(endpoint)),
-    ];
-
     /// <summary>The probes whose results the core evaluates or exports.</summary>
     public static readonly OptionalProbeCatalog Core = new(
-        CoreEndpointProbes,
+        OptionalProbeRegistration.Core,
         [monitor => new HashProbe(monitor.Cluster, monitor.Prober, () => monitor.Latest.View.MinRevision, monitor.ReportViolation)]);
 }

@@ -44,7 +44,7 @@ internal sealed class ClusterProber : IDisposable
     {
         Cluster = cluster;
         _observer = observer;
-        _optionalProbes = optionalProbes ?? OptionalProbeCatalog.Core.Endpoint;
+        _optionalProbes = optionalProbes ?? OptionalProbeRegistration.Core;
         _time = cluster.Time;
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);

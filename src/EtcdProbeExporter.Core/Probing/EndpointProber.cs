@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Probing;
 /// <summary>
 /// Probes one endpoint with put, get and status requests over a dedicated connection. Each operation has its own
 /// <see cref="EndpointProbe"/>, so a hung put does not delay a get, and a hung endpoint does not delay other endpoints. The endpoint's
-/// other probes are listed in <see cref="OptionalProbeCatalog"/>.
+/// other probes are listed in <c>OptionalProbeCatalog</c>.
 /// </summary>
 internal sealed class EndpointProber : IDisposable
 {
@@ -40,7 +40,7 @@ internal sealed class EndpointProber : IDisposable
         ProbeConfiguration options, IReadOnlyList<OptionalProbeRegistration>? optionalProbes = null) =>
     [
         .. EndpointRequests.GetHealthOperations(options),
-        .. (optionalProbes ?? OptionalProbeCatalog.Core.Endpoint)
+        .. (optionalProbes ?? OptionalProbeRegistration.Core)
             .Where(p => p.IsEnabled(options)).Select(p => p.Operation).OfType<ProbeOperation>(),
     ];
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
 

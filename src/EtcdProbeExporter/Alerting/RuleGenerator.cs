@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
 

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Cli.CheckDisk;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Cli;
 

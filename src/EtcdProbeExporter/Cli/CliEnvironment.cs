@@ -1,9 +1,9 @@
 using System.Globalization;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Common.Scheduling;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Srv;
 using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Parsing;
 using Microsoft.Win32.SafeHandles;
 
 namespace EtcdProbeExporter.Cli;

@@ -7,9 +7,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using EtcdProbeExporter.Common.Certificates;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.Cli;

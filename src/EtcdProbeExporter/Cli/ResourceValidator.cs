@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Cli;
 

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Configuration.Srv;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Cli;

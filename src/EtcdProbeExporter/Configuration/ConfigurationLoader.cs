@@ -1,5 +1,5 @@
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration;
 

@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration;
 

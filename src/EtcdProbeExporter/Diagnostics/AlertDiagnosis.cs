@@ -1,5 +1,6 @@
-using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Diagnostics;
 
@@ -24,8 +25,8 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
             return null;
         }
 
-        var step = problem.IsFault ? diagnosis.FirstStep : problem.Step;
-        return new AlertDiagnosis(string.Join(' ', Describe(problem, diagnosis)), step!.Text, GetRank(problem, cause, diagnosis))
+        var step = problem.IsFault ? diagnosis.FirstStep : diagnosis.Steps[problem];
+        return new AlertDiagnosis(string.Join(' ', Describe(problem, cause, diagnosis)), step!.Text, GetRank(problem, cause, diagnosis))
         {
             IsUnsafeAfterRollback = OldDataGuard.IsUnguarded(step, diagnosis.State),
         };
@@ -44,8 +45,7 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
         }
 
         var isCritical = diagnosis.Findings.Any(finding => finding.IsCriticalFault);
-        var hasEvidence = cause.RequiredEvidence.Length > 0;
-        return (isCritical, hasEvidence) switch
+        return (isCritical, cause.HasEvidence) switch
         {
             (true, true) => 5,
             (true, false) => 4,
@@ -54,26 +54,26 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
         };
     }
 
-    private static IEnumerable<string> Describe(Finding problem, Diagnosis diagnosis)
+    private static IEnumerable<string> Describe(Finding problem, Cause cause, Diagnosis diagnosis)
     {
         var subject = DisplayFormat.FormatSubject(GetSubject(problem), diagnosis.State.Name);
-        yield return $"{problem.Headline ?? $"{subject} {problem.Cause!.PresentTense}"}.";
+        yield return $"{problem.Headline ?? $"{subject} {cause.PresentTense}"}.";
         if (problem.IsSlowness || problem.Endpoint is null)
         {
             yield break; // The symptoms of a degradation change with every probe.
         }
 
         var faults = diagnosis.Findings.Where(finding => finding.IsFault).ToList();
-        var others = faults.Where(f => f.Cause!.Name == problem.Cause!.Name && f.Endpoint is not null && f.Endpoint != problem.Endpoint)
+        var others = faults.Where(f => f.HasSameCause(problem) && f.Endpoint is not null && f.Endpoint != problem.Endpoint)
             .Select(GetSubject).Distinct().Order(StringComparer.Ordinal).ToList();
         if (others.Count > 0)
         {
             yield return $"{DisplayFormat.JoinNames(others)} {(others.Count == 1 ? "has" : "have")} the same problem.";
         }
 
-        if (faults.Find(finding => finding.Runbook == AlertCatalog.QuorumLost.Name) is { Cause: { } quorumLost })
+        if (faults.Exists(finding => finding.Cause == ClusterCauses.QuorumLost))
         {
-            yield return $"The cluster {quorumLost.PresentTense}.";
+            yield return $"The cluster {ClusterCauses.QuorumLost.PresentTense}.";
         }
 
         string GetSubject(Finding finding) => diagnosis.State.FindEndpoint(finding.Endpoint) is { } endpoint

@@ -1,151 +1,232 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Checks.LeasesAndWatches;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Load;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Checks.Releases;
+using EtcdProbeExporter.Diagnostics.Checks.Space;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>
-/// The causes that apply to one endpoint. This file sets their priority. The other files of the class define them, by subject.
-/// </summary>
-/// <remarks>
-/// C# does not specify the order in which the files of a partial class initialize their fields. A cause that copies another one with a
-/// <c>with</c> expression must therefore follow it in the same file. Conditions run later and can use members from any file.
-/// </remarks>
-internal static partial class EndpointCauses
+/// <summary>Lists every cause, and sets the priorities. The directories in <c>Checks</c> define the causes.</summary>
+internal static class CauseCatalog
 {
-    /// <summary>The causes, highest priority first. Each state ends with a definition that has no condition.</summary>
-    private static readonly Cause[] ByPriority;
+    /// <summary>The causes of one endpoint, highest priority first. Each state ends with a definition that has no condition.</summary>
+    private static readonly Cause[] ByPriority =
+    [
+        // Timeouts at a proxy come first, because the causes below assume that the endpoint is a single member.
+        ProxyCauses.ProxyPartlyUnresponsive,
+        ProxyCauses.ProxyWritesPartlyStalled,
+        ProxyCauses.ProxyReadsPartlyStalled,
 
-    // Unlike a field initializer, the static constructor is guaranteed to run after the fields in all files have been initialized.
-    static EndpointCauses()
-    {
-        ByPriority =
-        [
-            // Timeouts at a proxy come first, because the causes below assume that the endpoint is a single member.
-            ProxyPartlyUnresponsive,
-            ProxyWritesPartlyStalled,
-            ProxyReadsPartlyStalled,
+        // Unreachable. A name that is known to work and has no DNS record counts like a refused connection. A member that has peer
+        // traffic or was removed must not be started, so those causes precede the ones that rely on the connection error.
+        NetworkCauses.DnsServerUnresponsive,
+        NetworkCauses.DnsNameNotFound,
+        NetworkCauses.PartitionedFromClients,
+        MembershipCauses.Removed,
+        AddressCauses.WrongScheme, // Precedes NoBackend, which also matches a connection that is closed without a response.
+        ProxyCauses.NoBackend,
+        ProcessCauses.DownAfterDiskStall,
+        ProcessCauses.DownWithFullDisk,
+        StartupCauses.RefusingClients,
+        StartupCauses.RestartingRepeatedly,
+        ProcessCauses.Down,
+        NetworkCauses.NotAcceptingConnections,
+        NetworkCauses.Unreachable,
 
-            // Unreachable. A name that is known to work and has no DNS record counts like a refused connection. A member that has peer
-            // traffic or was removed must not be started, so those causes precede the ones that rely on the connection error.
-            DnsServerUnresponsive,
-            DnsNameNotFound,
-            PartitionedFromClients,
-            Removed,
-            WrongScheme, // Precedes NoBackend, which also matches a connection that is closed without a response.
-            NoBackend,
-            DownAfterDiskStall,
-            DownWithFullDisk,
-            RefusingClients,
-            RestartingRepeatedly,
-            Down,
-            NotAcceptingConnections,
-            Unreachable,
+        // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
+        StartupCauses.CatchingUp,
+        StartupCauses.NotJoined,
+        StartupCauses.RunningNotServing,
+        CredentialCauses.LateResponsesToLogin,
+        NetworkCauses.UnresponsiveNetworkPath,
+        ProcessCauses.ProcessHung,
+        ProcessCauses.UnresponsiveUndiagnosed,
 
-            // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
-            CatchingUp,
-            NotJoined,
-            RunningNotServing,
-            LateResponsesToLogin,
-            UnresponsiveNetworkPath,
-            ProcessHung,
-            UnresponsiveUndiagnosed,
+        // TLS error. Certificates matter only once the scheme and the port are right.
+        AddressCauses.TlsSchemeMismatch,
+        AddressCauses.TlsPeerNotEtcd,
+        CredentialCauses.NoClientCertificate,
+        CredentialCauses.ClientCertificateExpired,
+        CredentialCauses.ClientCertificateRejected,
+        CredentialCauses.CertificateExpired,
+        CredentialCauses.CertificateNameMismatch,
+        CredentialCauses.CertificateUntrusted,
+        CredentialCauses.TlsHandshakeFailed,
 
-            // TLS error. Certificates matter only once the scheme and the port are right.
-            TlsSchemeMismatch,
-            TlsPeerNotEtcd,
-            NoClientCertificate,
-            ClientCertificateExpired,
-            ClientCertificateRejected,
-            CertificateExpired,
-            CertificateNameMismatch,
-            CertificateUntrusted,
-            TlsHandshakeFailed,
+        // Unauthorized.
+        CredentialCauses.NoUser,
+        CredentialCauses.UserRejected,
 
-            // Unauthorized.
-            NoUser,
-            UserRejected,
+        // Alarms. A stale alarm has already been disarmed, so the usual steps would not help. Disarming a CORRUPT alarm is
+        // recommended only if no hash differs.
+        NoSpaceCauses.StaleNoSpaceAlarm,
+        CorruptionCauses.StaleCorruptAlarm,
+        NoSpaceCauses.NoSpaceAlarmDisarmed,
+        CorruptionCauses.CorruptAlarmDisarmed,
+        NoSpaceCauses.SpaceAvailable,
+        NoSpaceCauses.NoSpaceElsewhere,
+        NoSpaceCauses.QuotaTooSmall,
+        NoSpaceCauses.OutOfSpaceAndFragmented,
+        NoSpaceCauses.OutOfSpace,
+        CorruptionCauses.CorruptAlarmWithHashMismatch,
+        CorruptionCauses.CorruptAlarmWithMatchingHashes,
+        CorruptionCauses.CorruptAlarm,
 
-            // Alarms. A stale alarm has already been disarmed, so the usual steps would not help. Disarming a CORRUPT alarm is
-            // recommended only if no hash differs.
-            StaleNoSpaceAlarm,
-            StaleCorruptAlarm,
-            NoSpaceAlarmDisarmed,
-            CorruptAlarmDisarmed,
-            SpaceAvailable,
-            NoSpaceElsewhere,
-            QuotaTooSmall,
-            OutOfSpaceAndFragmented,
-            OutOfSpace,
-            CorruptAlarmWithHashMismatch,
-            CorruptAlarmWithMatchingHashes,
-            CorruptAlarm,
+        // Foreign.
+        MembershipCauses.InOriginalCluster,
+        MembershipCauses.ForeignCluster,
 
-            // Foreign.
-            InOriginalCluster,
-            ForeignCluster,
+        // Write stall in the WAL or the backend. A member that still responds to heartbeats has no stalled disk.
+        StartupCauses.ApplyingSnapshot,
+        StalledDiskCauses.RejoiningAfterDiskStall,
+        StallCauses.EntriesNotAppended,
+        StalledDiskCauses.DiskStalled,
+        StalledDiskCauses.DiskStillStalled,
+        StallCauses.BackendStalled,
 
-            // Write stall in the WAL or the backend. A member that still responds to heartbeats has no stalled disk.
-            ApplyingSnapshot,
-            RejoiningAfterDiskStall,
-            EntriesNotAppended,
-            DiskStalled,
-            DiskStillStalled,
-            BackendStalled,
+        // Write stall in an unclear location. A member that is rejoining needs no action.
+        LeaderCauses.Rejoining,
+        CredentialCauses.LoginStalled,
+        StallCauses.WritesStalled,
 
-            // Write stall in an unclear location. A member that is rejoining needs no action.
-            Rejoining,
-            LoginStalled,
-            WritesStalled,
+        // Apply stall.
+        StallCauses.ApplyStalled,
 
-            // Apply stall.
-            ApplyStalled,
+        // Defragmenting.
+        StallCauses.Defragmenting,
 
-            // Defragmenting.
-            Defragmenting,
+        // No leader. If the cluster has a leader, the member counts as partitioned only if no heartbeats reach it.
+        LeaderCauses.LeaderChanged,
+        NetworkCauses.PartitionedFromPeers,
+        LeaderCauses.NotFollowingLeader,
+        LeaderCauses.Leaderless,
 
-            // No leader. If the cluster has a leader, the member counts as partitioned only if no heartbeats reach it.
-            LeaderChanged,
-            PartitionedFromPeers,
-            NotFollowingLeader,
-            Leaderless,
+        // Read stall.
+        StallCauses.ReadsStalled,
 
-            // Read stall.
-            ReadsStalled,
+        // Slow. These causes only describe the slowness. A search finds the resource.
+        SlownessCauses.RecoveringFromSlow,
+        ProxyCauses.ProxyPartlySlow,
+        SlownessCauses.SlowClientNetwork,
+        SlownessCauses.Slow,
 
-            // Slow. These causes only describe the slowness. DegradationCauses finds the resource.
-            RecoveringFromSlow,
-            ProxyPartlySlow,
-            SlowClientNetwork,
-            Slow,
+        // Watch stall.
+        WatchFindings.WatchStalled,
 
-            // Watch stall.
-            WatchStalled,
+        // Unknown. A response that is not from etcd is conclusive even before the first probe round is complete.
+        AddressCauses.NotEtcd,
+        CredentialCauses.SlowLogin,
+        UnclassifiedCauses.NotEvaluated,
+        UnclassifiedCauses.Unknown,
 
-            // Unknown. A response that is not from etcd is conclusive even before the first probe round is complete.
-            NotEtcd,
-            SlowLogin,
-            NotEvaluated,
-            Unknown,
+        // These causes have no state, so the search by state never matches them. The code that detects one refers to it by name. If
+        // two share an alert, RecordedCauses.Find uses the first for a fault that was recorded without a cause.
+        UnclassifiedCauses.Flapping,
+        StartupCauses.LearnerCatchingUp,
+        StartupCauses.RestartedInTurn,
+        CorruptionCauses.HashMismatchWithoutAlarm,
+        LeaseFindings.LeasesNotRenewed,
+        LeaseFindings.LeasesWaitingForLeader,
+        LeaseFindings.LeaseExpiredEarly,
+        LeaseFindings.LeaseNotExpiring,
+        LargePacketFinding.LargePacketsLost,
+        WatchFindings.WatchStarved,
+        SplitBrainFindings.StaleLeader,
+    ];
 
-            // These causes have no state, so the search by state never matches them. The code that detects one refers to it by name. If
-            // two share an alert, Cause.FromRecordedFault uses the first for a fault that was recorded without a cause.
-            Flapping,
-            LearnerCatchingUp,
-            RestartedInTurn,
-            HashMismatchWithoutAlarm,
-            LeasesNotRenewed,
-            LeasesWaitingForLeader,
-            LeaseExpiredEarly,
-            LeaseNotExpiring,
-            LargePacketsLost,
-            WatchStarved,
-            StaleLeader,
-        ];
-    }
+    /// <summary>
+    /// The searches. A cause precedes those that it can be mistaken for: load uses up the CPU, a lack of CPU
+    /// raises the peer RTT, and each of them can cause elections.
+    /// </summary>
+    private static readonly Func<ClusterWindow, IEnumerable<DegradationEvidence>>[] Searches =
+    [
+        ClientLoadSearch.FindClientLoad,
+        SlowDiskSearch.FindSlowFsyncs,
+        SlowDiskSearch.FindRareLongFsyncs,
+        SlowDiskSearch.FindStallsBeforeExits,
+        CpuSearch.FindCpuStarvation,
+        SlowDiskSearch.FindSlowCommits,
+        PeerNetworkSearch.FindSlowPeerLink,
+        ElectionSearch.FindRepeatedElections,
+        PeerNetworkSearch.FindSlowPeerNetwork,
+        SlowRequestSearch.FindSlowRequests,
+        SlowDiskSearch.FindSlowBackend,
+    ];
 
-    /// <summary>All endpoint causes, highest priority first.</summary>
-    public static IReadOnlyList<Cause> All => ByPriority;
+    /// <inheritdoc cref="ByPriority"/>
+    public static IReadOnlyList<Cause> Endpoint => ByPriority;
+
+    /// <summary>The causes that need fixing but do not affect clients yet, so they open no incident.</summary>
+    public static IReadOnlyList<Cause> Latent { get; } =
+    [
+        CertificateFindings.CertificateExpiring,
+        CertificateFindings.PeerCertificateExpiring,
+        CertificateFindings.ClientCertificateExpiring,
+        CertificateFindings.CredentialsUnusable,
+        MembershipCauses.NotInMemberList,
+        MembershipCauses.NeverStarted,
+        MembershipCauses.LearnerNeverStarted,
+        MembershipCauses.LearnerStatusMismatch,
+        MembershipCauses.DuplicateMember,
+        MembershipCauses.MemberListsDiffer,
+        ReleaseFindings.DataLossBug,
+        QuotaFindings.DatabaseFillingUp,
+        QuotaFindings.DatabaseQuotaLow,
+        QuotaFindings.NotCompacted,
+        QuotaFindings.FillingUpWithoutCompaction,
+        DiskSpaceFinding.DiskSpaceLow,
+        DiskSpaceFinding.DiskFull,
+        MemberLoadFindings.OpenFilesHigh,
+        BackupFindings.BackupListingFailed,
+        BackupFindings.BackupOld,
+        BackupFindings.BackupSmall,
+    ];
+
+    /// <summary>
+    /// All cluster causes. The order is not a priority, except that <see cref="RecordedCauses.Find"/> uses the first cause with a given
+    /// alert for a fault that was recorded without a cause.
+    /// </summary>
+    public static IReadOnlyList<Cause> Cluster { get; } =
+    [
+        ClusterCauses.QuorumLost,
+        ClusterCauses.NoLeader,
+        ClusterCauses.WritesFailing,
+        ClusterCauses.ReadsFailing,
+        ClusterCauses.FailureToleranceExhausted,
+        ClusterCauses.ApplyStalled,
+        ClusterCauses.CommitStalled,
+        SplitBrainFindings.SplitBrain,
+        SplitBrainFindings.SplitBrainSuspected,
+        ConsistencyFindings.ConsistencyViolated,
+        RestoreFinding.RolledBack,
+        MisconfigurationFinding.ExporterMisconfigured,
+        UnseenCluster.Unseen,
+    ];
+
+    /// <summary>The causes that come from comparing the members over about a minute.</summary>
+    public static IReadOnlyList<Cause> Degradation { get; } =
+    [
+        ClientLoadSearch.ClientLoad,
+        SlowDiskSearch.SlowFsyncs,
+        SlowDiskSearch.StalledFsync,
+        CpuSearch.CpuStarvation,
+        SlowDiskSearch.SlowCommits,
+        PeerNetworkSearch.SlowPeerLink,
+        ElectionSearch.RepeatedElections,
+    ];
 
     /// <summary>Returns the first cause that matches the endpoint's state and evidence, or null if the state shows no problem.</summary>
     public static Cause? Find(CauseContext context)
@@ -155,22 +236,9 @@ internal static partial class EndpointCauses
         // An endpoint that fails new connections because of its certificate, or the exporter's, is treated as having a TLS error.
         var state = endpoint.Probes.NewConnectionError is { Kind: GrpcFailureKind.Tls } ? EndpointState.TlsError : endpoint.State;
         var cause = Array.Find(ByPriority, cause => cause.Matches(state, endpoint.Stall) && cause.AppliesTo(context));
-        return cause is { IsConnectionFailure: false, IsExporterSide: false } && LearnerCatchingUp.AppliesTo(context)
-            ? LearnerCatchingUp
+        return cause is { IsConnectionFailure: false, IsExporterSide: false } && StartupCauses.LearnerCatchingUp.AppliesTo(context)
+            ? StartupCauses.LearnerCatchingUp
             : cause;
-    }
-
-    /// <summary>Returns a step that fits the evidence better than that of the cause, or null if there is none.</summary>
-    public static string? FindStepTemplate(Cause cause, CauseContext context)
-    {
-        // The alarm is the cause. Only the member that raised it may be unknown.
-        if (cause == NoSpaceElsewhere)
-        {
-            return "Find the member whose database is full: compare each member's size with its quota. "
-                + "Disarm the alarm once all are below their quota.";
-        }
-
-        return UnreachableStep.Find(cause, context) ?? ConfigurationStep.Find(cause, context.Endpoint, context.State);
     }
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>
@@ -179,10 +247,14 @@ internal static partial class EndpointCauses
     {
         if (state == EndpointState.NoLeader && hasLeader)
         {
-            return PartitionedFromPeers.Level;
+            return NetworkCauses.PartitionedFromPeers.Level;
         }
 
         var fallback = Array.FindLast(ByPriority, cause => cause.State == state);
         return fallback?.Level ?? Severity.Info;
     }
+
+    /// <summary>Returns the evidence for each suspect of each cause, in the order of the searches.</summary>
+    public static IReadOnlyList<DegradationEvidence> FindEvidence(ClusterWindow window) =>
+        [.. Searches.SelectMany((search, position) => search(window).Select(evidence => evidence with { Position = position }))];
 }

@@ -1,6 +1,14 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
+using EtcdProbeExporter.Diagnostics.Checks.Space;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -17,7 +25,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     public bool IsAllClear => Findings.All(f => f is { Level: Severity.Info, IsNotice: false });
 
     /// <summary>Whether the cluster probe fails only because of the exporter's own user or configuration.</summary>
-    public bool IsExporterMisconfigured => Findings.Any(f => f.Cause == ClusterCauses.ExporterMisconfigured);
+    public bool IsExporterMisconfigured => Findings.Any(f => f.Cause == MisconfigurationFinding.ExporterMisconfigured);
 
     /// <summary>Whether clients can write, or null if that is unknown, as when the exporter is misconfigured or sees no member.</summary>
     public bool? IsWritable =>
@@ -28,6 +36,9 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// compare the exporters, and must page if none of them reaches a member.
     /// </summary>
     public Diagnosis? ForMetrics { get; init; }
+
+    /// <summary>The own step of each finding that has one. Views use <see cref="GetStep"/>.</summary>
+    public IReadOnlyDictionary<Finding, FirstStep> Steps { get; init; } = ImmutableDictionary<Finding, FirstStep>.Empty;
 
     /// <summary>The finding that <see cref="FirstStep"/> addresses, or null if there is no step.</summary>
     public Finding? MostUrgent { get; init; }
@@ -69,31 +80,42 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
 
         // 4. Explain: a slow resource becomes a finding, and its symptoms are marked as consequences. Failures that only the exporter's
         // own configuration causes are no longer reported as an outage.
-        var (degradation, attributed) = memory.Degradation.Update(state, observed, memory);
+        var (degradation, attributed) = memory.Degradation.Update(state, observed, memory, CauseCatalog.FindEvidence);
         var explained = MisconfigurationFinding.Apply(state, UnseenCluster.DropOutdatedFailures(state, attributed));
 
         // 5. Advise: each finding gets the step of its root cause.
-        var findings = SortForDisplay(Advise(explained, state, gate, memory));
+        var findings = SortForDisplay(explained);
+        var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;
+        var steps = StepAdvisor.AdviseAll(findings, state, gate, largestChange);
 
         // 6. Rank: the step of the most urgent finding is the first step.
-        var ranked = Ranking.Rank(findings, state);
+        var ranked = Ranking.Rank(findings, steps, state);
         var urgent = ranked.FirstOrDefault();
         var fault = ranked.Find(f => f.IsFault);
         var problem = fault ?? ranked.Find(f => f.IsSlowness);
 
         // 7. Remember: the next evaluation gets what changed when the problem began, the disk stalls, and the state of stages 2 to 4.
         var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state, memory.Thresholds);
-        var next = EndpointCauses.RecordDiskStalls(gate.Memory, observed, state).RecordFacts(state);
+        var next = StalledDiskCauses.RecordDiskStalls(gate.Memory, observed, state).RecordFacts(state);
 
-        var diagnosis = new Diagnosis(state, GiveStepToClusterImpacts(findings, urgent?.Step), urgent?.Step)
+        var diagnosis = new Diagnosis(state, findings, urgent is null ? null : steps[urgent])
         {
+            Steps = steps,
             MostUrgent = urgent,
             MostUrgentFault = fault,
             Problem = urgent is { IsAboutData: true } or { IsRollback: true } ? urgent : problem,
             Memory = next with { Ages = ages, Degradation = degradation, Changes = changes },
         };
-        return UnseenCluster.Apply(diagnosis);
+        return UnseenCluster.Evaluate(state, findings) is { } unseen ? diagnosis.ReplaceFailedClusterProbes(unseen) : diagnosis;
     }
+
+    /// <summary>
+    /// Returns the step to show for one of the <see cref="Findings"/>, or null. A consequence for the whole cluster is fixed at its root
+    /// cause, so it gets the overall first step. Its own step is meant for readers who cannot see the other findings.
+    /// </summary>
+    public FirstStep? GetStep(Finding finding) => finding.IsClusterImpact ? FirstStep : Steps.GetValueOrDefault(finding);
+
+    public string GetStepText(Finding finding) => GetStep(finding)?.Text ?? "";
 
     /// <summary>
     /// Returns the most severe fault of the endpoint, or null. The fault of its state precedes a degradation, and counts even while it is
@@ -122,8 +144,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var listedCauses = new HashSet<string>(StringComparer.Ordinal);
         var listedSteps = new HashSet<string>(StringComparer.Ordinal) { "", FirstStep?.Text ?? "" };
 
-        // CausedBy refers to the root cause as it was before it got its cluster and step.
-        foreach (var group in Findings.GroupBy(f => (f.CausedBy ?? f) with { Cluster = null, Step = null }))
+        foreach (var group in Findings.GroupBy(f => f.CausedBy ?? f))
         {
             var root = group.First(f => f.CausedBy is null);
             var consequences = group.Where(f => f.CausedBy is not null).ToList();
@@ -133,8 +154,8 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
             var isNewCause = root.Cause is null || listedCauses.Add(root.Cause.Name);
             var text = isNewCause && hasUsefulEvidence ? root.Text : root.Summary;
 
-            var hasNewStep = !root.IsAlwaysConsequence && listedSteps.Add(root.StepText);
-            yield return (root, text, hasNewStep ? root.StepText : "", consequences);
+            var hasNewStep = !root.IsAlwaysConsequence && listedSteps.Add(GetStepText(root));
+            yield return (root, text, hasNewStep ? GetStepText(root) : "", consequences);
         }
     }
 
@@ -151,7 +172,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         found.AddRange(MemberMetricsFindings.Evaluate(state, memory.Thresholds));
         foreach (var endpoint in state.Endpoints)
         {
-            found.AddRange(EndpointFindings.Evaluate(new CauseContext(endpoint, state, memory, exporterFindings)));
+            found.AddRange(EndpointFindings.Evaluate(endpoint, state, memory, exporterFindings));
         }
 
         found.AddRange(exporterFindings);
@@ -161,24 +182,25 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         return UnrelatedClusterFindings.Mark(state, found);
     }
 
-    private static IEnumerable<Finding> Advise(
-        IReadOnlyList<Finding> findings, ClusterState state, GateDecision gate, DiagnosisMemory memory)
-    {
-        var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;
-        return findings.Select(f =>
-            f with { Cluster = state.Name, Step = FirstStep.FromFinding(f.CausedBy ?? f, state, gate, largestChange) });
-    }
-
     private static List<Finding> SortForDisplay(IEnumerable<Finding> findings) => findings
         .OrderBy(f => f.Level)
         .ThenByDescending(f => f.IsAboutData)
         .ThenByDescending(f => f.IsClusterImpact) // The impact on clients precedes its explanation.
         .ToList();
 
-    /// <summary>
-    /// A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
-    /// cannot see the other findings.
-    /// </summary>
-    private static List<Finding> GiveStepToClusterImpacts(List<Finding> findings, FirstStep? firstStep) =>
-        findings.ConvertAll(f => f.IsClusterImpact ? f with { Step = firstStep } : f);
+    private Diagnosis ReplaceFailedClusterProbes(Finding replacement)
+    {
+        var findings = Findings.Where(f => !MisconfigurationFinding.IsFailedClusterProbe(f)).Append(replacement);
+        return this with
+        {
+            Findings = [.. findings.OrderBy(f => f.Level)],
+            MostUrgent = Replace(MostUrgent),
+            MostUrgentFault = Replace(MostUrgentFault),
+            Problem = Replace(Problem),
+            ForMetrics = this,
+        };
+
+        Finding? Replace(Finding? finding) =>
+            finding is not null && MisconfigurationFinding.IsFailedClusterProbe(finding) ? replacement : finding;
+    }
 }

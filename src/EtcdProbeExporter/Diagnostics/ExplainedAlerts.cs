@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
@@ -23,12 +24,12 @@ internal static class ExplainedAlerts
 
         var explained =
             from finding in diagnosis.Findings
-            where finding.Cause is not null && Explains(problem, finding, diagnosis)
+            where Explains(problem, finding, diagnosis)
             from alert in GetAlerts(finding)
             from subject in GetSubjects(GetEndpoints(finding, diagnosis), diagnosis)
             select (alert.Name, subject);
 
-        var situation = FindSituation(problem, diagnosis.State);
+        var situation = FindSituation(problem, diagnosis);
         var heldBack =
             from alert in AlertCatalog.All
             where situation?.Forbids(alert.Action) == true
@@ -37,25 +38,25 @@ internal static class ExplainedAlerts
         return explained.Union(heldBack);
     }
 
-    private static Situation? FindSituation(Finding problem, ClusterState state)
+    private static Situation? FindSituation(Finding problem, Diagnosis diagnosis)
     {
         if (problem.IsAboutData)
         {
             return Situation.DataDiffers;
         }
 
-        if (problem.IsRollback || problem.Step?.Runbook == AlertCatalog.DataRolledBack.Name)
+        if (problem.IsRollback || diagnosis.Steps.GetValueOrDefault(problem) is { ProtectsOldData: true })
         {
             return Situation.Rollback;
         }
 
-        return state.Endpoints.Any(endpoint => endpoint.Traits.FailsWrites) ? Situation.MemberFailing : null;
+        return diagnosis.State.Endpoints.Any(endpoint => endpoint.Traits.FailsWrites) ? Situation.MemberFailing : null;
     }
 
     private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)
     {
         var root = finding.CausedBy ?? finding;
-        if (root.Cause?.Name == problem.Cause!.Name)
+        if (root.HasSameCause(problem))
         {
             // A step names one member, so another member with the same cause keeps its own.
             return root.Endpoint is null || problem.Endpoint is null || root.Endpoint == problem.Endpoint;
@@ -67,16 +68,16 @@ internal static class ExplainedAlerts
         }
 
         // While the cluster commits nothing, requests fail on its healthy members too.
-        var failsWithCluster = diagnosis.State.Probes.IsWritable == false && finding.Cause!.Symptom == SymptomKind.Failure;
+        var failsWithCluster = diagnosis.State.Probes.IsWritable == false && finding.Symptom == SymptomKind.Failure;
         return problem is { IsAboutData: false, IsRollback: false } && (finding.IsAlwaysConsequence || failsWithCluster);
     }
 
     /// <summary>The budgets count the writes of the cluster probe, which fails over, so only a problem of all writes burns them.</summary>
-    private static IEnumerable<Alert> GetAlerts(Finding finding) =>
+    private static IEnumerable<Alert> GetAlerts(Finding finding) => finding.Cause is not { } cause ? [] :
     [
-        finding.Cause!.Alert,
-        .. finding.Cause.OtherAlerts,
-        .. finding.Cause.StopsWrites || finding.Impact == Impact.AllWrites ? AlertCatalog.BudgetAlerts : [],
+        cause.Alert,
+        .. cause.OtherAlerts,
+        .. cause.StopsWrites || finding.Impact == Impact.AllWrites ? AlertCatalog.BudgetAlerts : [],
     ];
 
     /// <summary>A finding about the whole cluster applies to each of its members.</summary>

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Web;
 

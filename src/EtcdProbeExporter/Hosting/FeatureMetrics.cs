@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Logging;

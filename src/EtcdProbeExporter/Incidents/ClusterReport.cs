@@ -1,6 +1,8 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Upgrade;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -46,7 +48,7 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
     public static ClusterReport ForInternalError(ClusterState state, string action)
     {
         var summary = $"the exporter failed to {action} this cluster because of an internal error; see its log output";
-        var finding = new Finding(Severity.Warning, Endpoint: null, summary, AlertCatalog.ProbeInternalError.Name) { Cluster = state.Name };
+        var finding = new Finding(Severity.Warning, Endpoint: null, summary, AlertCatalog.ProbeInternalError);
         return new ClusterReport(new Diagnosis(state, [finding], FirstStep: null));
     }
 }

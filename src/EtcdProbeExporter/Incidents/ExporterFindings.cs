@@ -1,5 +1,7 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Space;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Incidents;

@@ -2,7 +2,10 @@ using System.ComponentModel;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Incidents;
@@ -62,11 +65,11 @@ internal sealed record Fault
     /// <summary>The definition of the fault's cause.</summary>
     [JsonIgnore]
     public Cause Definition =>
-        Diagnostics.Causes.Cause.FromRecordedFault(
+        RecordedCauses.Find(
             Cause, Alert, EnumLabels.Find<EndpointState>(State), EnumLabels.Find<StallLocation>(Stall));
 
     /// <summary>Whether <see cref="Text"/> describes an event that was already over. Any other is in the present tense.</summary>
-    internal bool IsInPastTense => Definition == ClusterCauses.RolledBack || Definition == DegradationCauses.StalledFsync;
+    internal bool IsInPastTense => Definition == RestoreFinding.RolledBack || Definition == SlowDiskSearch.StalledFsync;
 
     /// <summary>Whether the fault has critical severity, which means that clients are affected.</summary>
     [JsonIgnore]

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Incidents;
 

@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Tracking;
 
 namespace EtcdProbeExporter.Incidents;
 

@@ -1,5 +1,8 @@
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -20,8 +23,8 @@ internal static class IncidentCause
     public static Fault SelectBestSupported(IReadOnlyList<Fault> faults) => faults
         .OrderByDescending(fault => fault.Until is null)
         .ThenByDescending(fault => ClusterCauses.IsConclusive(fault.Definition))
-        .ThenByDescending(fault => fault.Definition == ClusterCauses.RolledBack)
-        .ThenByDescending(fault => fault.Definition == DegradationCauses.StalledFsync)
+        .ThenByDescending(fault => fault.Definition == RestoreFinding.RolledBack)
+        .ThenByDescending(fault => fault.Definition == SlowDiskSearch.StalledFsync)
         .ThenBy(fault => fault.Definition.Specificity == Specificity.Consequence)
         .ThenByDescending(GetHeldSevereSeconds)
         .ThenByDescending(fault => fault.TimeAsCause.Seconds)

@@ -1,4 +1,5 @@
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 

@@ -1,5 +1,5 @@
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Incidents;
@@ -140,9 +140,9 @@ internal static class IncidentHeadline
         var cause = incident.Cause.Definition;
         var unknown = $"It is not known whether clients {(isOngoing ? "can" : "could")} write";
         if (cause.IsExporterSide
-            && incident.Faults.Any(f => f.Definition == ClusterCauses.ExporterMisconfigured && (!isOngoing || f.Until is null)))
+            && incident.Faults.Any(f => f.Definition == MisconfigurationFinding.ExporterMisconfigured && (!isOngoing || f.Until is null)))
         {
-            if (cause == ClusterCauses.ExporterMisconfigured)
+            if (cause == MisconfigurationFinding.ExporterMisconfigured)
             {
                 return [unknown];
             }
@@ -150,7 +150,7 @@ internal static class IncidentHeadline
             return [$"The problem {(isOngoing ? "is" : "was")} likely the exporter's own user or configuration", unknown];
         }
 
-        var unseen = incident.Faults.LastOrDefault(f => f.Definition == ClusterCauses.Unseen);
+        var unseen = incident.Faults.LastOrDefault(f => f.Definition == UnseenCluster.Unseen);
         if (isOngoing && unseen is { Until: null })
         {
             return ["The cluster's state is unknown, because no other member has been discovered", "Check it from another node"];

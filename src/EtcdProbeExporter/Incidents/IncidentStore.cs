@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Incidents;
 

@@ -1,8 +1,12 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -170,7 +174,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     private static IncidentCost GetFinalCost(Incident incident, ClusterState state)
     {
         var cost = incident.Cost;
-        if (incident.Faults.FirstOrDefault(fault => fault.Definition == ClusterCauses.Unseen) is not { } unseen)
+        if (incident.Faults.FirstOrDefault(fault => fault.Definition == UnseenCluster.Unseen) is not { } unseen)
         {
             return cost;
         }
@@ -205,7 +209,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         // A rollback shows only once the members are back, so it belongs to the incident in which they were down.
         var faults = incident.Faults
-            .Where(f => f.Definition.Specificity != Specificity.Consequence && f.Definition != ClusterCauses.RolledBack)
+            .Where(f => f.Definition.Specificity != Specificity.Consequence && f.Definition != RestoreFinding.RolledBack)
             .ToLookup(f => f.Until is null);
         var ongoing = faults[true];
         var resolved = faults[false].ToList();
@@ -451,9 +455,9 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
                 Level = f.Level.Label(),
                 State = endpoint?.State.Label(),
                 Stall = endpoint?.Stall?.Label(),
-                Cause = f.Cause!.Name,
-                Text = f.Cause.IsDegradation ? f.Summary : f.Text,
-                DoNow = f.StepText,
+                Cause = f.Cause?.Name,
+                Text = f.IsDegradation ? f.Summary : f.Text,
+                DoNow = diagnosis.GetStepText(f),
                 Since = since,
                 Seconds = (state.TakenAt - since).TotalSeconds,
                 IsCause = isCause,
@@ -468,9 +472,9 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
             Level = f.Level.Label(),
             State = null,
             Stall = null,
-            Cause = f.Cause!.Name,
+            Cause = f.Cause?.Name,
             Text = f.Headline ?? f.Summary,
-            DoNow = FirstStep.FromFinding(f, state)!.Text,
+            DoNow = StepAdvisor.Advise(f, state)!.Text,
             Since = state.TakenAt,
             Seconds = 0,
         });
@@ -482,7 +486,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     {
         foreach (var violation in state.Changes.Violations)
         {
-            yield return Finding.Create(ClusterCauses.ConsistencyViolated, null, violation.Description);
+            yield return Finding.Create(ConsistencyFindings.ConsistencyViolated, null, violation.Description);
         }
 
         if (state.Changes.Restore is { IsRollback: true } rollback)

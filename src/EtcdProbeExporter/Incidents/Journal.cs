@@ -2,7 +2,7 @@ using System.Threading.Channels;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Incidents;
 

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Load;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Incidents;
@@ -42,7 +43,7 @@ internal sealed record StallAttribution
             return incident;
         }
 
-        var others = incident.Faults.Where(fault => fault.Definition != DegradationCauses.StalledFsync).ToList();
+        var others = incident.Faults.Where(fault => fault.Definition != SlowDiskSearch.StalledFsync).ToList();
         var stalls = FindExplainingStalls(incident);
         if (stalls.Count > 0 && others.Count < IncidentTracker.MaxFaults && !IsAlreadyNamed(stalls, others))
         {
@@ -72,12 +73,12 @@ internal sealed record StallAttribution
     private static bool IsAlreadyNamed(List<Stall> stalls, List<Fault> faults)
     {
         var cause = IncidentCause.SelectBestSupported(faults);
-        if (cause.Cause == DegradationCauses.SlowFsyncs.Name)
+        if (cause.Cause == SlowDiskSearch.SlowFsyncs.Name)
         {
             return cause.IsCritical;
         }
 
-        var isSameDisk = cause.Cause == EndpointCauses.DiskStalled.Name && stalls is [var only] && only.Endpoint == cause.Endpoint;
+        var isSameDisk = cause.Cause == StalledDiskCauses.DiskStalled.Name && stalls is [var only] && only.Endpoint == cause.Endpoint;
         return isSameDisk && !faults.Exists(fault => fault.Alert == AlertCatalog.QuorumLost.Name);
     }
 
@@ -89,7 +90,7 @@ internal sealed record StallAttribution
     {
         var wasUnresponsive = incident.Timeline.Any(entry =>
             entry.Endpoint == stall.Endpoint && EnumLabels.Find<EndpointState>(entry.After) == EndpointState.Unresponsive);
-        var lackedCpu = incident.Faults.Any(f => f.Endpoint == stall.Endpoint && f.Definition == DegradationCauses.CpuStarvation);
+        var lackedCpu = incident.Faults.Any(f => f.Endpoint == stall.Endpoint && f.Definition == CpuSearch.CpuStarvation);
         return wasUnresponsive || (lackedCpu && stall.Length < LatencyLimits.LeaseEndingFsync);
     }
 
@@ -100,13 +101,13 @@ internal sealed record StallAttribution
         var startedAt = longest.EndedAt - longest.Length;
         return new Fault
         {
-            Alert = DegradationCauses.StalledFsync.Alert.Name,
+            Alert = SlowDiskSearch.StalledFsync.Alert.Name,
             Endpoint = stalls[0].Endpoint,
             Member = stalls[0].Member,
             Level = Severity.Critical.Label(),
             State = null,
             Stall = null,
-            Cause = DegradationCauses.StalledFsync.Name,
+            Cause = SlowDiskSearch.StalledFsync.Name,
             Text = Describe(stalls, longest.Length, state),
             Since = startedAt > incident.Began ? startedAt : incident.Began,
             Until = incident.Faults.Max(fault => fault.Until) is { } cleared && cleared < longest.EndedAt ? cleared : longest.EndedAt,

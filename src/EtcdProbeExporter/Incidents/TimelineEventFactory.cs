@@ -1,5 +1,8 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;

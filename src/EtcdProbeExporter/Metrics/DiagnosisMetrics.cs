@@ -1,6 +1,7 @@
-using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Metrics;
 
 /// <summary>Defines the metrics that report causes and first steps.</summary>
 internal static class DiagnosisMetrics
@@ -43,14 +44,14 @@ internal static class DiagnosisMetrics
             diagnosis => diagnosis.IsExporterMisconfigured ? 1 : 0);
 
     // The source is the most severe fault of the endpoint.
-    private static readonly MetricTable<Finding?> Endpoint = new MetricTable<Finding?>(Label.Cluster, Label.Endpoint)
+    private static readonly MetricTable<EndpointFault?> Endpoint = new MetricTable<EndpointFault?>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_endpoint_cause_info",
             "1 while the endpoint has a problem, and absent otherwise. "
                 + "The cause label is the diagnosis, which is more specific than the endpoint state. "
                 + "The first_step label is the recommended action, as shown by the status page and the check subcommand.",
             ["cause", "first_step"],
-            fault => fault is { ReportedCause: { } cause } ? [cause.Name, fault.StepText] : null);
+            fault => fault is { Finding.ReportedCause: { } cause } ? [cause.Name, fault.StepText] : null);
 
     public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Endpoint.Definitions];
 
@@ -59,7 +60,10 @@ internal static class DiagnosisMetrics
         series.UpdateCluster(Cluster, diagnosis);
         foreach (var endpoint in diagnosis.State.Endpoints)
         {
-            series.UpdateEndpoint(Endpoint, endpoint.Label, diagnosis.FindFault(endpoint));
+            var fault = diagnosis.FindFault(endpoint);
+            series.UpdateEndpoint(Endpoint, endpoint.Label, fault is null ? null : new EndpointFault(fault, diagnosis.GetStepText(fault)));
         }
     }
+
+    private sealed record EndpointFault(Finding Finding, string StepText);
 }

@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>One configuration error or warning.</summary>
 /// <param name="Key">

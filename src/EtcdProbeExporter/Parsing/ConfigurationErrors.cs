@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>Collects the errors and warnings found while a configuration is loaded.</summary>
 internal sealed class ConfigurationErrors
@@ -38,20 +38,4 @@ internal sealed class ConfigurationErrors
 
     private static List<ConfigurationError> SortByLocation(List<ConfigurationError> errors) =>
         [.. errors.Distinct().OrderBy(error => error.File is null ? -1 : error.Line ?? 0)];
-}
-
-/// <summary>The result of loading: either a valid configuration or all of its errors.</summary>
-internal sealed record ConfigurationResult
-{
-    /// <summary>The configuration, which is null if and only if <see cref="Errors"/> is not empty.</summary>
-    public ExporterConfiguration? Configuration { get; init; }
-
-    /// <summary>The errors in flags and environment variables, followed by those in files in line order.</summary>
-    public IReadOnlyList<ConfigurationError> Errors { get; init; } = [];
-
-    /// <summary>Settings that are valid but likely mistakes. Each warning is one line and contains no secrets.</summary>
-    public IReadOnlyList<string> Warnings { get; init; } = [];
-
-    [MemberNotNullWhen(true, nameof(Configuration))]
-    public bool IsValid => Configuration is not null;
 }

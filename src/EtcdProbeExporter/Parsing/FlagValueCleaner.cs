@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>
 /// Removes quoting and line-ending artifacts from the value of a flag or an environment variable. docker run --env-file and the argument

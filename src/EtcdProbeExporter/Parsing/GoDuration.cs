@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>
 /// Parses the Go durations (time.ParseDuration) used by etcdctl's flags and environment variables. Values such as 1.5s and 250us are

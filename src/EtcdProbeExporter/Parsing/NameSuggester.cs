@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>Suggests a correction for a misspelled name.</summary>
 internal static class NameSuggester

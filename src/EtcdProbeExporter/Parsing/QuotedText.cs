@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>Double-quotes strings with escapes that are valid in both YAML and JSON. The result is always a single line.</summary>
 internal static class QuotedText

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common.Files;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>An unparsed value and its location, so that errors found after merging still point to the right source.</summary>
 internal sealed record RawSetting(string Text, SettingOrigin Origin)

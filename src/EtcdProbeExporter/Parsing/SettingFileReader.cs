@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common.Files;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>
 /// Reads the files that settings reference. A failure is recorded as an error of that setting and never includes file content.

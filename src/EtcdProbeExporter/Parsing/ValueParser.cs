@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>
 /// Parses, validates and formats one kind of setting value. Its name is the placeholder on the help page, as in <c>--probe.interval

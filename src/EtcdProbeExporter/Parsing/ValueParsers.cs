@@ -1,7 +1,8 @@
 using System.Globalization;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>The parsers that multiple settings share.</summary>
 internal static class ValueParsers

@@ -1,7 +1,7 @@
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>
 /// Reads a YAML file into a flat map, and records errors for unknown keys and for values of the wrong shape. It uses the parser's event

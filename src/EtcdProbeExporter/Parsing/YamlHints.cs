@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>Finds hard-to-see causes of YAML syntax errors. The parser reports where parsing failed, but not why.</summary>
 internal static class YamlHints

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
@@ -82,7 +82,7 @@ internal sealed class ClusterDocument
 
     [Description("The findings, most severe first.")]
     public IReadOnlyList<FindingDocument> Findings =>
-        [.. _report.Diagnosis.Findings.Select(finding => new FindingDocument(finding, _exporter))];
+        [.. _report.Diagnosis.Findings.Select(finding => new FindingDocument(finding, _report.Diagnosis, _exporter))];
 
     [Description(
         "The open incident, as tracked by a running exporter. "

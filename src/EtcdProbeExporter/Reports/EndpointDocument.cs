@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -75,7 +75,7 @@ internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyLis
 
     /// <summary>Returns the severity of the alert for the endpoint's state, or a warning if the endpoint is degraded.</summary>
     public static Severity GetSeverity(EndpointHealth endpoint, Diagnosis diagnosis) => diagnosis.IsDegraded(endpoint) ? Severity.Warning
-        : EndpointCauses.GetSeverity(endpoint.State, diagnosis.State.View.HasLeader == true);
+        : CauseCatalog.GetSeverity(endpoint.State, diagnosis.State.View.HasLeader == true);
 
     private static TableCell CreateOperationCell(EndpointHealth endpoint, ProbeOperation operation)
     {

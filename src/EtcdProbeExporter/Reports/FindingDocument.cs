@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Reports;
 
@@ -8,11 +9,13 @@ namespace EtcdProbeExporter.Reports;
 internal sealed class FindingDocument
 {
     private readonly Finding _finding;
+    private readonly Diagnosis _diagnosis;
     private readonly Uri? _exporter;
 
-    internal FindingDocument(Finding finding, Uri? exporter)
+    internal FindingDocument(Finding finding, Diagnosis diagnosis, Uri? exporter)
     {
         _finding = finding;
+        _diagnosis = diagnosis;
         _exporter = exporter;
     }
 
@@ -36,7 +39,7 @@ internal sealed class FindingDocument
     public string Text => _finding.Text;
 
     [Description("The recommended first step, or empty if no action is needed. Human-readable; the wording may change.")]
-    public string DoNow => _finding.StepText;
+    public string DoNow => _diagnosis.GetStepText(_finding);
 
     [Description("Name of the corresponding alert and its runbook.")]
     public string Runbook => _finding.Runbook;
@@ -44,5 +47,5 @@ internal sealed class FindingDocument
     [Description(
         "URL of the runbook on the exporter. "
         + "If the exporter's address is not known, as in the check subcommand, this is the command that prints the runbook instead: etcd-probe-exporter runbook NAME.")]
-    public string RunbookUrl => _finding.GetRunbookUrl(_exporter).ToString();
+    public string RunbookUrl => RunbookLink.GetUrlOrCommand(_exporter, _finding.Runbook, _diagnosis.State.Name, _finding.Endpoint);
 }

@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Reports;
 

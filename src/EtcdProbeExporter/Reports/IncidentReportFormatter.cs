@@ -1,7 +1,7 @@
 using System.Text;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Reports;

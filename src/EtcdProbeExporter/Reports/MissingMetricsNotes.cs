@@ -1,6 +1,6 @@
 using System.Globalization;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;

@@ -3,8 +3,10 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Runbooks;
+using EtcdProbeExporter.Upgrade;
 
 namespace EtcdProbeExporter.Reports;
 
@@ -42,7 +44,7 @@ internal static class StatusTextFormatter
             text.Append("  ");
             var since = incident is null ? ""
                 : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {DisplayFormat.FormatDuration(TimeSpan.FromSeconds(incident.DurationSeconds))}; now ";
-            text.Append(TextWrapper.Wrap(since + DisplayFormat.FormatClusterSummary(report.Diagnosis), 2, "  ", width));
+            text.Append(TextWrapper.Wrap(since + ClusterSummary.Format(report.Diagnosis), 2, "  ", width));
         }
 
         text.Append('\n');
@@ -111,7 +113,7 @@ internal static class StatusTextFormatter
 
         if (diagnosis.MostUrgent is { } urgent)
         {
-            return urgent.Cause!.IsDegradation ? $"{urgent.Summary}." : $"{urgent.Text}.";
+            return urgent.IsDegradation ? $"{urgent.Summary}." : $"{urgent.Text}.";
         }
 
         if (StatusWording.FindNotice(diagnosis) is { } notice)
@@ -119,7 +121,7 @@ internal static class StatusTextFormatter
             return $"{notice.Summary}.";
         }
 
-        return DisplayFormat.FormatClusterSummary(diagnosis);
+        return ClusterSummary.Format(diagnosis);
     }
 
     private static void WriteFindings(
@@ -147,7 +149,8 @@ internal static class StatusTextFormatter
             if (step.Length > 0)
             {
                 text.Append(Indent).Append(Colorize(Bold, "then:", useColor)).Append(' ')
-                    .Append(TextWrapper.WrapBeforeCommand(step, finding.Step?.Command, Indent.Length + "then: ".Length, Indent, width));
+                    .Append(TextWrapper.WrapBeforeCommand(
+                        step, diagnosis.GetStep(finding)?.Command, Indent.Length + "then: ".Length, Indent, width));
             }
 
             foreach (var consequence in consequences)

@@ -1,7 +1,8 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;
@@ -31,7 +32,7 @@ internal static class StatusWording
         var diagnosis = report.Diagnosis;
         if (report.Incident is { } incident && IncidentHeadline.HasOngoingFault(incident))
         {
-            var namesRollback = incident.Cause.Definition == ClusterCauses.RolledBack;
+            var namesRollback = incident.Cause.Definition == RestoreFinding.RolledBack;
             return namesRollback ? incident.Sentence : AddDataEvidence(incident.Sentence, diagnosis);
         }
 

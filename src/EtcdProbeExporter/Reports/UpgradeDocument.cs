@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Upgrade;
 
 namespace EtcdProbeExporter.Reports;
 

@@ -1,6 +1,7 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Settings;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
@@ -33,7 +34,7 @@ internal static class RunbookCommandLine
             (KeyPrefixFlag, cluster.Probe.KeyPrefix == ProbeAccess.Default.KeyPrefix ? null : cluster.Probe.KeyPrefix),
             ("--endpoint", finding.Endpoint),
         ];
-        var arguments = flags.Select(flag => (flag.Flag, Value: flag.Value is null ? null : RunbookSubstitutions.ShellQuote(flag.Value)))
+        var arguments = flags.Select(flag => (flag.Flag, Value: flag.Value is null ? null : Shell.Quote(flag.Value)))
             .Where(flag => flag.Value is not null).Select(flag => $" {flag.Flag} {flag.Value}");
         return $"etcd-probe-exporter runbook {finding.Runbook}{string.Concat(arguments)}"
             + (tls.InsecureSkipVerify ? $" {TlsSettings.InsecureSkipVerify.Flag}" : "");

@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -143,7 +144,8 @@ internal sealed record RunbookContext
     /// </summary>
     private static List<string> GetMemberAddresses(ClusterState state)
     {
-        var direct = state.Endpoints.Where(e => !UnreachableStep.IsProxy(e, state)).Select(e => FormatAddress(e.Probes.Address)).ToList();
+        var direct = state.Endpoints.Where(e => !EndpointConditions.IsProxy(e, state))
+            .Select(e => FormatAddress(e.Probes.Address)).ToList();
         if (direct.Count == state.Endpoints.Count || state.View.MemberList is not { } members)
         {
             return direct;
@@ -167,7 +169,7 @@ internal sealed record RunbookContext
     }
 
     private static bool IsMember(EndpointHealth endpoint, ClusterState state) =>
-        endpoint.Probes.Kind is null or EndpointKind.Member && !UnreachableStep.IsProxy(endpoint, state);
+        endpoint.Probes.Kind is null or EndpointKind.Member && !EndpointConditions.IsProxy(endpoint, state);
 
     private static string? FindSnapshotSource(ClusterState state) => state.Endpoints
         .Where(e => e.Probes.Status is not null && IsMember(e, state))
@@ -211,7 +213,7 @@ internal sealed record RunbookContext
         {
             Label = probes.Address.Label,
             Address = FormatAddress(probes.Address),
-            Node = FirstStep.GetNodeName(probes, view),
+            Node = DisplayFormat.GetNodeName(probes, view),
             Member = DisplayFormat.GetUniqueMemberName(probes, view),
 
             // The URL goes through the exporter, which has the client certificate that the member may require.

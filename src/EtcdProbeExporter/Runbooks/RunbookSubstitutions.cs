@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 
 namespace EtcdProbeExporter.Runbooks;
@@ -117,17 +118,6 @@ internal sealed partial class RunbookSubstitutions
         return ExpandCommand(text).First();
     }
 
-    /// <summary>Quotes a value for a POSIX shell if needed. Returns null if it contains control characters or line separators.</summary>
-    public static string? ShellQuote(string value)
-    {
-        if (value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029'))
-        {
-            return null;
-        }
-
-        return ShellSafeRegex().IsMatch(value) ? value : $"'{value.Replace("'", "'\\''", StringComparison.Ordinal)}'";
-    }
-
     private void SetPlaceholder(string placeholder, string? value)
     {
         if (value is not null)
@@ -138,7 +128,7 @@ internal sealed partial class RunbookSubstitutions
 
     private void SetVariable(string variable, string? value)
     {
-        if (value is not null && ShellQuote(value) is { } quoted)
+        if (value is not null && Shell.Quote(value) is { } quoted)
         {
             _variables[variable] = quoted;
         }
@@ -169,14 +159,14 @@ internal sealed partial class RunbookSubstitutions
         const string SocketPath = "\"${ENDPOINT#*://}\"";
         var metrics = $"\"${MetricsVariable}\"";
         line = line.Replace("-connect ${ENDPOINT#*://}", $"-unix {SocketPath}", StringComparison.Ordinal);
-        return affected.MetricsSocket is { } socket && ShellQuote(socket) is { } quoted
+        return affected.MetricsSocket is { } socket && Shell.Quote(socket) is { } quoted
             ? line.Replace(metrics, $"--unix-socket {quoted} {metrics}", StringComparison.Ordinal)
             : line;
     }
 
     private IEnumerable<string> GetCredentialLines()
     {
-        var paths = TlsFiles.Where(file => ShellQuote(file.Path) is not null).Select(file => $"{file.Variable}={ShellQuote(file.Path)}")
+        var paths = TlsFiles.Where(file => Shell.Quote(file.Path) is not null).Select(file => $"{file.Variable}={Shell.Quote(file.Path)}")
             .ToList();
         if (paths.Count > 0)
         {
@@ -209,7 +199,4 @@ internal sealed partial class RunbookSubstitutions
     /// <summary>Matches references to variables whose example values are not usable defaults.</summary>
     [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|KEY_PREFIX|MEMBER|NIC|NODE|ONE|PEER|PROBE_USER)\b")]
     private static partial Regex RequiredVariableRegex();
-
-    [GeneratedRegex(@"^[A-Za-z0-9_./:,@%+=-]+\z")]
-    private static partial Regex ShellSafeRegex();
 }

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;

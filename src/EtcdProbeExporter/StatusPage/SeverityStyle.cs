@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.StatusPage;
@@ -17,5 +17,5 @@ internal static class SeverityStyle
     };
 
     /// <summary>Returns the CSS class for the severity of the state's alert.</summary>
-    public static string GetCssClass(EndpointState state, bool hasLeader) => GetCssClass(EndpointCauses.GetSeverity(state, hasLeader));
+    public static string GetCssClass(EndpointState state, bool hasLeader) => GetCssClass(CauseCatalog.GetSeverity(state, hasLeader));
 }

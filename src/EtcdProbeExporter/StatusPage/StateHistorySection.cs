@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;

@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Upgrade;
 
 /// <summary>A blocker or a note about an upgrade.</summary>
 /// <param name="IsBlocker">Whether the problem must be resolved before the upgrade. Otherwise it is only a note.</param>

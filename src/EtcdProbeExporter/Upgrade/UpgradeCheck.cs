@@ -1,8 +1,10 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Releases;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Cli.Upgrade;
+namespace EtcdProbeExporter.Upgrade;
 
 /// <summary>
 /// Checks whether etcd can be upgraded, based on the health of the cluster (<see cref="UpgradeHealth"/>) and the known issues of the

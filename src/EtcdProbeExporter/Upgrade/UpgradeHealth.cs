@@ -2,11 +2,13 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Releases;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Cli.Upgrade;
+namespace EtcdProbeExporter.Upgrade;
 
 /// <summary>
 /// Finds the release-independent problems that affect a rolling upgrade, in which each member goes offline in turn and rejoins its peers.

@@ -1,4 +1,6 @@
-namespace EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
+
+namespace EtcdProbeExporter.Upgrade;
 
 /// <summary>The result of checking whether a cluster is ready for an etcd upgrade.</summary>
 /// <param name="Advice">The blockers and notes.</param>

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Releases;
 
-namespace EtcdProbeExporter.Cli.Upgrade;
+namespace EtcdProbeExporter.Upgrade;
 
 /// <summary>A single upgrade, either to the next minor version or to a later patch release of the current one.</summary>
 /// <param name="From">The oldest minor version that any member runs.</param>

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Web;
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Web;
@@ -94,14 +95,15 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
         }
 
         var finding = FindActiveFinding(report.Diagnosis, name, endpoint);
+        var step = finding is null ? null : report.Diagnosis.GetStep(finding);
         var configuration = exporter.FindClusterContext(report.Name)?.Configuration;
         var address = getAddress(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
         var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
         return RunbookContext.FromDiagnosis(report.Diagnosis, configuration, endpoint ?? finding?.Endpoint, url) with
         {
             Wrong = finding?.Text,
-            DoNow = finding?.StepText,
-            DoNowCommand = finding?.Step?.Command,
+            DoNow = step?.Text,
+            DoNowCommand = step?.Command,
         };
     }
 
@@ -124,7 +126,7 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     {
         // A stalled disk has an alert of its own, but its finding is that of a write stall.
         var found = diagnosis.Findings.Where(f => f.Runbook == name || (name, f.Runbook) is ("EtcdDiskStalled", "EtcdEndpointWriteStalled"))
-            .Where(f => f.StepText.Length > 0 && (endpoint is null || f.Endpoint == endpoint)).ToList();
+            .Where(f => diagnosis.GetStep(f) is not null && (endpoint is null || f.Endpoint == endpoint)).ToList();
         return found.Count == 1 ? found[0] : null;
     }
 }

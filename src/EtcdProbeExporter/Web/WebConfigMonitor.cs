@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Web;
 

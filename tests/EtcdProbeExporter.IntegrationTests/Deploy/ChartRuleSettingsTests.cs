@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.IntegrationTests.Support;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.IntegrationTests.Deploy;
 

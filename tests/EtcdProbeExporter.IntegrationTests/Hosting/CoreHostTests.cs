@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness.Etcd;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.IntegrationTests.Support;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Tests.Diagnostics.Causes;
+using EtcdProbeExporter.Tests.Diagnostics;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
@@ -89,7 +89,7 @@ public sealed class RulesTests
     [Fact]
     public void Every_cause_that_an_expression_matches_exists() => RuleFiles.ReadAll()
         .SelectMany(rule => Regex.Matches(rule.Expression, "(?<=cause=~?\")[^\"]+")).SelectMany(causes => causes.Value.Split('|'))
-        .Should().NotBeEmpty().And.BeSubsetOf(CauseDefinitionTests.Definitions.Where(Finding.IsMatchedByRules).Select(c => c.Name));
+        .Should().NotBeEmpty().And.BeSubsetOf(CauseDefinitionTests.Definitions.Where(cause => cause.IsMatchedByRules).Select(c => c.Name));
 
     [Fact]
     public void Every_exporter_metric_used_in_an_expression_exists()

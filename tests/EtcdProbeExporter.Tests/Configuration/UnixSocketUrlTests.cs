@@ -1,8 +1,8 @@
 using System.Text;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;

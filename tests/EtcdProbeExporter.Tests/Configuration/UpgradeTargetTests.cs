@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Tests.Configuration;
 

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Tests.Configuration;
 

@@ -1,9 +1,14 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Checks.Space;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Etcd.Sampling;
@@ -12,12 +17,11 @@ using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
-using EtcdProbeExporter.Tests.Diagnostics.Degradation;
 using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Causes;
+namespace EtcdProbeExporter.Tests.Diagnostics;
 
 /// <summary>Tests the invariants of the cause definitions, and that the evidence selects the right cause.</summary>
 public sealed class CauseDefinitionTests
@@ -25,38 +29,20 @@ public sealed class CauseDefinitionTests
     private static readonly ProbeOperation[] AllOperations =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    internal static IEnumerable<Cause> Latent => typeof(LatentCauses).GetFields().Select(cause => (Cause)cause.GetValue(null)!);
-
-    internal static IEnumerable<Cause> Definitions => [.. EndpointCauses.All, .. ClusterCauses.All, .. DegradationCauses.All, .. Latent];
-
-    /// <summary>A cause that is not listed is missing from docs/causes.md, and an endpoint cause is also never selected.</summary>
-    [Theory]
-    [InlineData(typeof(EndpointCauses))]
-    [InlineData(typeof(ClusterCauses))]
-    [InlineData(typeof(DegradationCauses))]
-    public void Every_defined_cause_is_listed(Type causes)
-    {
-        var fields = causes.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
-            .Where(field => field.FieldType == typeof(Cause))
-            .ToList();
-
-        var unlisted = fields.Where(field => !Definitions.Contains((Cause)field.GetValue(null)!)).Select(field => field.Name);
-
-        fields.Should().NotBeEmpty();
-        unlisted.Should().BeEmpty();
-    }
+    internal static IEnumerable<Cause> Definitions =>
+        [.. CauseCatalog.Endpoint, .. CauseCatalog.Cluster, .. CauseCatalog.Degradation, .. CauseCatalog.Latent];
 
     [Fact]
     public void Slow_member_comes_before_a_standing_warning()
     {
-        var backup = Finding.Create(LatentCauses.BackupOld, null, "the newest backup is old");
+        var backup = Finding.Create(BackupFindings.BackupOld, null, "the newest backup is old");
         var state = WithSlowDisk(TestClusters.Healthy(), "m1:2379") with { IsSingleCheck = true };
 
         Diagnosis.Diagnose(state, null, backup).FirstStep!.Cause.Name.Should().Be("slow_disk");
     }
 
     [Fact]
-    public void Degradation_has_no_disruptive_step() => DegradationCauses.All.Should().NotContain(cause => cause.IsDisruptive);
+    public void Degradation_has_no_disruptive_step() => CauseCatalog.Degradation.Should().NotContain(cause => cause.IsDisruptive);
 
     /// <summary>The first sentence says to wait, so another must say what to do if that does not help.</summary>
     [Fact]
@@ -94,7 +80,7 @@ public sealed class CauseDefinitionTests
     [Fact]
     public void Endpoint_cause_without_evidence_has_a_read_only_step()
     {
-        var undetermined = EndpointCauses.All.Where(cause => cause.RequiredEvidence.Length == 0).ToList();
+        var undetermined = CauseCatalog.Endpoint.Where(cause => !cause.HasEvidence).ToList();
 
         undetermined.Should().NotBeEmpty().And.AllSatisfy(cause => cause.Action.Should().Be(RemediationAction.Investigate, cause.Name));
         undetermined.Where(cause => cause.State is not null).Should()
@@ -103,8 +89,8 @@ public sealed class CauseDefinitionTests
 
     [Fact]
     public void Recorded_fault_selects_the_definition_for_its_state() =>
-        Cause.FromRecordedFault("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive, null).Should()
-            .BeSameAs(EndpointCauses.RunningNotServing);
+        RecordedCauses.Find("not_serving", "EtcdEndpointDown", EndpointState.Unresponsive, null).Should()
+            .BeSameAs(StartupCauses.RunningNotServing);
 
     [Fact]
     public void Disruptive_cause_is_never_selected_by_the_state_alone() =>
@@ -150,7 +136,7 @@ public sealed class CauseDefinitionTests
                 .DefaultIfEmpty(null);
             foreach (var location in locations)
             {
-                EndpointCauses.Find(new(cluster.Endpoints[0] with { State = state, Stall = location }, cluster, DiagnosisMemory.None, []))
+                CauseCatalog.Find(new(cluster.Endpoints[0] with { State = state, Stall = location }, cluster))
                     .Should().NotBeNull($"{state} {location}");
             }
         }
@@ -179,7 +165,7 @@ public sealed class CauseDefinitionTests
         var diagnosed = Diagnosis.Diagnose(CreateCluster(CreateFailingEndpoint(reason, problem)));
 
         (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be((cause, step));
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).StepText.Should().Be(diagnosed.FirstStep.Text);
+        diagnosed.GetSingleStep(f => f.Endpoint == "m1:2379" && f.IsFault).Text.Should().Be(diagnosed.FirstStep.Text);
     }
 
     [Theory]
@@ -191,7 +177,7 @@ public sealed class CauseDefinitionTests
 
         var endpoint = new EndpointHealth(probes, EndpointState.Unreachable) { PreviousState = before };
 
-        EndpointCauses.Find(new(endpoint, TestClusters.Healthy(), DiagnosisMemory.None, []))!.Name.Should().Be(cause);
+        CauseCatalog.Find(new(endpoint, TestClusters.Healthy()))!.Name.Should().Be(cause);
     }
 
     /// <summary>The kernel still accepts connections for a hung process. A machine that is down accepts none.</summary>
@@ -244,7 +230,7 @@ public sealed class CauseDefinitionTests
 
         FormatStep(diagnosed).Should().Be("start member");
         diagnosed.FirstStep!.Endpoint.Should().Be("m2:2379");
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith(Phrases.CauseNotDetermined);
+        diagnosed.GetSingleStep(f => f.Endpoint == "m1:2379").Text.Should().StartWith(Phrases.CauseNotDetermined);
     }
 
     /// <summary>Only one member visibly participates, so the exporter cannot show that a quorum remains without the frozen one.</summary>
@@ -262,7 +248,7 @@ public sealed class CauseDefinitionTests
                 });
 
         FormatStep(cluster).Should().Be("look ");
-        cluster.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().Mention(Phrases.NeededForQuorum);
+        cluster.GetSingleStep(f => f.Endpoint == "m1:2379").Text.Should().Mention(Phrases.NeededForQuorum);
     }
 
     [Fact]
@@ -275,8 +261,8 @@ public sealed class CauseDefinitionTests
             stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Disk)));
 
         FormatStep(diagnosed).Should().Be("start member");
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Investigate);
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().Mention(Phrases.NeededForQuorum);
+        diagnosed.GetSingleStep(f => f.Endpoint == "m1:2379").Action.Should().Be(RemediationAction.Investigate);
+        diagnosed.GetSingleStep(f => f.Endpoint == "m1:2379").Text.Should().Mention(Phrases.NeededForQuorum);
     }
 
     [Theory]
@@ -362,7 +348,7 @@ public sealed class CauseDefinitionTests
         FormatStep(cluster).Should().Be("look ");
         GetCauseAndStep(WithSlowDisk(cluster.State, "m3:2379")).Should().Be(("slow_disk", "relieve disk"));
         cluster.FirstStep!.Endpoint.Should().Be("m3:2379");
-        new ClusterReport(cluster).Headline.Should().StartWith($"m3 {EndpointCauses.Slow.PresentTense}");
+        new ClusterReport(cluster).Headline.Should().StartWith($"m3 {SlownessCauses.Slow.PresentTense}");
 
         static EndpointSnapshot WithTimedOutPut(EndpointSnapshot endpoint) => endpoint with
         {
@@ -455,7 +441,7 @@ public sealed class CauseDefinitionTests
 
         var step = Diagnosis.Diagnose(TestClusters.CreateState([TestClusters.CreateEndpoint(1, status)])).FirstStep!;
 
-        step.Cause.Should().Be(EndpointCauses.NoSpaceElsewhere);
+        step.Cause.Should().Be(NoSpaceCauses.NoSpaceElsewhere);
         step.Text.Should().NotContain(Phrases.CauseNotDetermined);
     }
 
@@ -519,7 +505,8 @@ public sealed class CauseDefinitionTests
         var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(all, writable: null, clusterFailure: FailureReason.Unauthenticated));
 
         new ClusterReport(diagnosed).Headline.Should()
-            .Mention("m1:2379", EndpointCauses.UserRejected.PresentTense, "m2:2379", "m3:2379", Phrases.SameProblem, "not known", "write");
+            .Mention(
+                "m1:2379", CredentialCauses.UserRejected.PresentTense, "m2:2379", "m3:2379", Phrases.SameProblem, "not known", "write");
         FormatStep(diagnosed).Should().Be("correct credentials");
     }
 
@@ -554,7 +541,7 @@ public sealed class CauseDefinitionTests
         var diagnosed = Diagnosis.Diagnose(cluster);
 
         diagnosed.FirstStep!.Cause.Name.Should().Be("part_hangs");
-        diagnosed.Findings.Should().Contain(f => f.Text.Mentions(EndpointCauses.ProxyPartlyUnresponsive.PresentTense));
+        diagnosed.Findings.Should().Contain(f => f.Text.Mentions(ProxyCauses.ProxyPartlyUnresponsive.PresentTense));
     }
 
     private static EndpointSnapshot CreateFailingEndpoint(FailureReason reason, ConnectionProblem? problem, int number = 1)

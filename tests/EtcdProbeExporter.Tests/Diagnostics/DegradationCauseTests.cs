@@ -1,11 +1,11 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics;
 
 /// <summary>Tests which cause and member the figures of half a minute select.</summary>
 public sealed class DegradationCauseTests

@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.StatusPage;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics;
 
 /// <summary>Tests that the findings which a degradation explains stay visible in the metrics, the views and the incident.</summary>
 public sealed class DegradationReportingTests
@@ -62,7 +62,7 @@ public sealed class DegradationReportingTests
         var lines = IncidentReportFormatter.FormatText([_cluster.Incident!], _cluster.Incident!.Began, null, 400).Split('\n');
 
         lines.Should().ContainSingle(line => line.StartsWith("  also", StringComparison.Ordinal)
-            && line.Mentions(EndpointCauses.Down.PresentTense))
+            && line.Mentions(ProcessCauses.Down.PresentTense))
             .Which.Should().Contain("m2:2379").And.EndWith("(likewise m3:2379)");
     }
 }

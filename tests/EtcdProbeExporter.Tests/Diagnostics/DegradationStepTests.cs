@@ -1,13 +1,14 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics;
 
 /// <summary>Tests that the step and the headline of a degradation agree with what the exporter knows. m1 is the leader.</summary>
 public sealed class DegradationStepTests
@@ -43,8 +44,8 @@ public sealed class DegradationStepTests
 
     [Fact]
     public void Member_that_is_failing_is_no_reason_to_transfer_leadership() =>
-        _cluster.Run(30, SlowDisk, SlowDisk, new(5, 5) { Stall = StallLocation.Disk })[^1].Findings
-            .Should().NotContain(finding => finding.StepText.Contains(Phrases.TransferLeadership));
+        _cluster.Run(30, SlowDisk, SlowDisk, new(5, 5) { Stall = StallLocation.Disk })[^1].GetStepTexts()
+            .Should().NotContain(step => step.Contains(Phrases.TransferLeadership));
 
     /// <summary>A no-op write leaves the backend nothing to commit.</summary>
     [Theory]
@@ -235,9 +236,9 @@ public sealed class DegradationStepTests
     [Fact]
     public void Unconfirmed_disk_stall_still_points_to_peer_errors()
     {
-        var finding = Finding.CreateFault(EndpointCauses.DiskStalled, "m2:2379", "m2 cannot write its WAL");
+        var finding = Finding.CreateFault(StalledDiskCauses.DiskStalled, "m2:2379", "m2 cannot write its WAL");
 
-        FirstStep.FromFinding(finding, _cluster.Run(5, Healthy, Healthy, Healthy)[0].State)!.Text.Should().Mention("disk", "peer errors");
+        StepAdvisor.Advise(finding, _cluster.Run(5, Healthy, Healthy, Healthy)[0].State)!.Text.Should().Mention("disk", "peer errors");
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Releases;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
@@ -33,11 +34,12 @@ public sealed class FindingsTests
             [.. new ulong[] { 1, 2, 3 }.Select(
                 n => TestClusters.CreateEndpoint((int)n, TestMembers.Status(n, 1) with { Version = release }))]);
 
-        var finding = Diagnosis.Diagnose(state).Findings.Should().ContainSingle().Subject;
+        var diagnosis = Diagnosis.Diagnose(state);
+        var finding = diagnosis.Findings.Should().ContainSingle().Subject;
 
         finding.Should().BeEquivalentTo(new { Level = (Severity)level, Endpoint = (string?)null, IsFault = false });
         finding.Text.Should().Mention("m1", "m2", "m3", release, "data loss", "compaction", "3.5.14");
-        (finding.Step?.Cause).Should().Be(level is Severity.Warning ? LatentCauses.DataLossBug : null);
+        (diagnosis.GetStep(finding)?.Cause).Should().Be(level is Severity.Warning ? ReleaseFindings.DataLossBug : null);
     }
 
     /// <summary>The baseline of 150 ms represents distant members or a distant exporter.</summary>
@@ -146,7 +148,7 @@ public sealed class FindingsTests
     [Fact]
     public void Headline_does_not_call_the_cluster_writable_just_after_several_members_failed() =>
         TestClusters.CreateReport(TestClusters.CreateState([.. Enumerable.Range(1, 3).Select(n => CreateRefusingEndpoint(n, 3))]))
-            .Headline.Should().Mention("m1:2379", EndpointCauses.Down.PresentTense).And.NotContain("writable");
+            .Headline.Should().Mention("m1:2379", ProcessCauses.Down.PresentTense).And.NotContain("writable");
 
     /// <summary>Two of three members were just killed, so the last acknowledged write is still recent.</summary>
     [Fact]

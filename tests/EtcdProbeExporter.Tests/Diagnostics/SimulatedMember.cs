@@ -6,7 +6,7 @@ using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics;
 
 /// <summary>How one member of a <see cref="SimulatedCluster"/> behaves. Latencies are in seconds, and five seconds is a timeout.</summary>
 internal sealed record SimulatedMember(double Put = 0.002, double Get = 0.001, double GetLocal = 0.001)

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.FaultInjection.Remediation;
-using EtcdProbeExporter.Tests.Diagnostics.Causes;
+using EtcdProbeExporter.Tests.Diagnostics;
 
 namespace EtcdProbeExporter.Tests.FaultInjection;
 

@@ -43,7 +43,7 @@ public sealed class RunbookFuzzTests
     {
         var value = random.NextText(12, "'\\\"$`;&|<>()*?[]{}!#~ \t=%@");
 
-        if (RunbookSubstitutions.ShellQuote(value) is { } quoted && ParseShellWord(quoted) != value)
+        if (Shell.Quote(value) is { } quoted && ParseShellWord(quoted) != value)
         {
             throw new InvalidOperationException($"{quoted} does not unquote to {value}");
         }

@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.LeasesAndWatches;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -70,7 +70,7 @@ public sealed class LeaseProblemDetectorTests
             OptionalResults = WithLease(new(OperationWithTicks(ProbeOperation.Lease, "sttt") with { Last = timedOut }, null, null)),
         };
 
-        EndpointFindings.CheckLeases(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
+        LeaseFindings.Evaluate(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
     }
 
     private static TimeSpan? Ago(int? seconds) => seconds is { } value ? TimeSpan.FromSeconds(value) : null;

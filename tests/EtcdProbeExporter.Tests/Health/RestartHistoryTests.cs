@@ -36,10 +36,11 @@ public sealed class RestartHistoryTests
         var state = TestClusters.Healthy();
         state = state with { Endpoints = [state.Endpoints[0] with { Restarts = Simulate("1234567") }, .. state.Endpoints.Skip(1)] };
 
-        var finding = Diagnosis.Diagnose(state).Findings.Should().ContainSingle().Which;
+        var diagnosis = Diagnosis.Diagnose(state);
+        var finding = diagnosis.Findings.Should().ContainSingle().Which;
 
         finding.Text.Should().Contain("at least 6 restarts within 50");
-        finding.StepText.Should().Contain("Check the kernel log of node m1");
+        diagnosis.GetStepText(finding).Should().Contain("Check the kernel log of node m1");
         finding.IsFault.Should().BeFalse();
     }
 

@@ -2,7 +2,10 @@ using System.Text;
 using System.Text.Json;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Tests.Reports;
@@ -12,7 +15,7 @@ namespace EtcdProbeExporter.Tests.Incidents;
 /// <summary>Tests that an incident keeps the cause that is best supported over its whole duration.</summary>
 public sealed class IncidentCauseTests
 {
-    private static readonly List<Cause> StallCauses = [.. EndpointCauses.All.Where(c => c.State == EndpointState.WriteStalled)];
+    private static readonly List<Cause> StallCauses = [.. CauseCatalog.Endpoint.Where(c => c.State == EndpointState.WriteStalled)];
     private static readonly Cause Disk = StallCauses.First(c => c.Action == RemediationAction.Stop);
 
     private static readonly Cause Other = StallCauses.First(c => c.Name != Disk.Name && c.Specificity == Specificity.Specific);
@@ -96,7 +99,7 @@ public sealed class IncidentCauseTests
     [InlineData(30, "disk_hangs")]
     public void Critical_fault_that_held_outweighs_a_longer_warning(int seconds, string cause)
     {
-        var slow = Finding.CreateFault(EndpointCauses.Slow, "m2:2379", "slow");
+        var slow = Finding.CreateFault(SlownessCauses.Slow, "m2:2379", "slow");
         Observe(300, slow);
         Observe(seconds, Finding.CreateFault(Disk, "m1:2379", "stalled"), slow).Cause.Cause.Should().Be(Disk.Name);
         Observe(300, slow).Cause.Cause.Should().Be("slow");
@@ -107,8 +110,8 @@ public sealed class IncidentCauseTests
     [Fact]
     public void Cause_of_a_resolved_incident_is_the_same_in_the_journal()
     {
-        Observe(5, EndpointCauses.Down, "restarted");
-        Observe(20, Finding.CreateFault(EndpointCauses.Slow, "m2:2379", "slow"));
+        Observe(5, ProcessCauses.Down, "restarted");
+        Observe(20, Finding.CreateFault(SlownessCauses.Slow, "m2:2379", "slow"));
         var incident = Recover();
 
         var stored = JournalLine.Parse(Encoding.UTF8.GetString(new JournalLine { At = _now, Incident = incident }.ToBytes()))!.Incident!;
@@ -121,7 +124,7 @@ public sealed class IncidentCauseTests
     {
         var line = new JournalLine { At = _now, Incident = Observe(90, Disk, "strong") };
         var (state, stored) = (TestClusters.HungLeader(), JournalLine.Parse(Encoding.UTF8.GetString(line.ToBytes()))!.Incident);
-        var slow = Finding.CreateFault(EndpointCauses.Slow, "m2:2379", "slow");
+        var slow = Finding.CreateFault(SlownessCauses.Slow, "m2:2379", "slow");
         _tracker = new IncidentTracker(TimeSpan.FromSeconds(10)) { Incident = stored }
             .UpdateAfterDowntime(new Diagnosis(state, [slow], null) { MostUrgentFault = slow }, EvaluationDelta.Empty);
 

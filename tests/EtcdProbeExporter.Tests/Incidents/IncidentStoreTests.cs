@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Tests.Reports;

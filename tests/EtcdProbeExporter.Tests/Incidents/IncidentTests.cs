@@ -1,5 +1,9 @@
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
@@ -23,7 +27,7 @@ public sealed class IncidentTests
         var open = _recorder.LatestIncident;
 
         open.Ended.Should().BeNull();
-        open.Sentence.Should().StartWith(Ongoing("m1", EndpointCauses.DiskStalled))
+        open.Sentence.Should().StartWith(Ongoing("m1", StalledDiskCauses.DiskStalled))
             .And.Mention("through m1", Phrases.HaveFailed, "38 s", Phrases.StillWritable);
         (open.Cause.Alert, open.Cause.Endpoint, open.Cause.Stall).Should().Be(("EtcdEndpointWriteStalled", "m1:2379", "log"));
         open.Faults.Select(f => f.Alert).Should().Equal("EtcdEndpointWriteStalled", "EtcdFaultToleranceExhausted", "EtcdStaleLeader");
@@ -32,13 +36,13 @@ public sealed class IncidentTests
 
         _recorder.Record(TestClusters.Healthy(), 10);
         _recorder.LatestIncident.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
-        _recorder.LatestIncident.Sentence.Should().StartWith(Resolved("m1", EndpointCauses.DiskStalled), "the fault has cleared");
+        _recorder.LatestIncident.Sentence.Should().StartWith(Resolved("m1", StalledDiskCauses.DiskStalled), "the fault has cleared");
         _recorder.Record(TestClusters.Healthy());
         var closed = _recorder.LatestIncident;
 
         closed.Ended.Should().Be(TestClusters.Now.AddSeconds(34));
         closed.EndedBy.Should().Mention("m1:2379", "healthy");
-        closed.Sentence.Should().StartWith(Resolved("m1", EndpointCauses.DiskStalled))
+        closed.Sentence.Should().StartWith(Resolved("m1", StalledDiskCauses.DiskStalled))
             .And.Mention("through m1", "failed", "39 s", Phrases.RemainedWritable).And.NotContain(Phrases.HaveFailed);
         closed.Cost.WritesFailed.Should().Be(1);
         closed.Faults.Should().OnlyContain(f => f.Until == closed.Ended);
@@ -67,7 +71,7 @@ public sealed class IncidentTests
         });
 
         new Incident { Id = "", Cluster = "", Began = TestClusters.Now, Ended = TestClusters.Now.AddMinutes(2), Faults = [.. faults] }
-            .Sentence.Should().StartWith(Resolved("m1", EndpointCauses.All.First(definition => definition.Name == cause)))
+            .Sentence.Should().StartWith(Resolved("m1", CauseCatalog.Endpoint.First(definition => definition.Name == cause)))
             .And.Mention("m2", "had", Phrases.SameProblem);
     }
 
@@ -92,7 +96,7 @@ public sealed class IncidentTests
         _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1), 4);
         _recorder.Record(TestIncidentRecorder.CreateCluster(leader: 0, 1, 2), 10);
 
-        _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1", EndpointCauses.Down))
+        _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1", ProcessCauses.Down))
             .And.Mention("m2", Phrases.SameProblem, Phrases.HaveFailed, Phrases.OnAllEndpoints);
         _recorder.LatestIncident.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
     }
@@ -159,7 +163,7 @@ public sealed class IncidentTests
         _recorder.Record(WithDefaultNames(TestClusters.Healthy()));
         _recorder.Record(WithDefaultNames(TestIncidentRecorder.CreateCluster(leader: 3, 1)), 3);
 
-        _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1:2379", EndpointCauses.Down)).And.Mention("through m1:2379");
+        _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1:2379", ProcessCauses.Down)).And.Mention("through m1:2379");
         _recorder.LatestIncident.Faults.Should().Contain(f => f.Alert == "EtcdFaultToleranceExhausted" && f.Text.Mentions("m1:2379"));
         _recorder.History.Events.Should().Contain(e => e.Kind == EventKind.Leader && e.Text.Mentions("m3:2379", "m1:2379"));
 
@@ -203,7 +207,7 @@ public sealed class IncidentTests
         _recorder.Record(down, 3);
 
         _recorder.Record(removed, 3);
-        _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1", EndpointCauses.Removed));
+        _recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m1", MembershipCauses.Removed));
         _recorder.LatestIncident.Cause.Member.Should().Be("m1");
 
         var remaining = TestIncidentRecorder.CreateCluster(leader: 3);
@@ -257,11 +261,11 @@ public sealed class IncidentTests
 
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 1, 3), 10);
 
-        recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m3", EndpointCauses.Down))
+        recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m3", ProcessCauses.Down))
             .And.Mention("through m3", Phrases.HaveFailed, "9 s", Phrases.StillWritable).And.NotContainAny("m1", "m2");
         recorder.History.Incidents.Select(i => i.Cause.Endpoint).Should().Equal("m1:2379", "m2:2379", "m3:2379");
         recorder.History.Incidents.SkipLast(1).Should()
-            .OnlyContain(i => i.Ended != null && i.Sentence.Mentions(EndpointCauses.Down.PastTense));
+            .OnlyContain(i => i.Ended != null && i.Sentence.Mentions(ProcessCauses.Down.PastTense));
     }
 
     [Fact]
@@ -273,8 +277,8 @@ public sealed class IncidentTests
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 1, 2), 3);
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3, 2), 4);
 
-        recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m2", EndpointCauses.Down))
-            .And.Mention("through m2", Phrases.HaveFailed, Resolved("m1", EndpointCauses.Down), "7 s", Phrases.Recovered);
+        recorder.LatestIncident.Sentence.Should().StartWith(Ongoing("m2", ProcessCauses.Down))
+            .And.Mention("through m2", Phrases.HaveFailed, Resolved("m1", ProcessCauses.Down), "7 s", Phrases.Recovered);
     }
 
     [Theory]
@@ -292,7 +296,7 @@ public sealed class IncidentTests
 
         recorder.Record(TestClusters.CreateState([.. down.Probes.Endpoints.Skip(1)]), 2);
 
-        recorder.LatestIncident.Sentence.Should().Contain(Ongoing("m2", EndpointCauses.Down)).And.NotContain(Phrases.Recovered);
+        recorder.LatestIncident.Sentence.Should().Contain(Ongoing("m2", ProcessCauses.Down)).And.NotContain(Phrases.Recovered);
         recorder.History.Events.Should().ContainSingle(e => e.Kind == EventKind.Membership && e.Endpoint == "m1:2379")
             .Which.Text.Should().Mention("no longer");
     }
@@ -309,11 +313,11 @@ public sealed class IncidentTests
 
         recorder.Record(
             TestClusters.CreateState([TestIncidentRecorder.CreateCluster(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
-        recorder.LatestIncident.Sentence.Should().Contain(Ongoing("m1", EndpointCauses.Leaderless))
-            .And.NotContain(EndpointCauses.Down.PresentTense);
+        recorder.LatestIncident.Sentence.Should().Contain(Ongoing("m1", LeaderCauses.Leaderless))
+            .And.NotContain(ProcessCauses.Down.PresentTense);
 
         recorder.Record(TestIncidentRecorder.CreateCluster(leader: 3), 11);
-        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain(Resolved("m1", EndpointCauses.Down));
+        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain(Resolved("m1", ProcessCauses.Down));
     }
 
     /// <summary>The two faults overlap, and the second continues long after the first has cleared.</summary>
@@ -344,7 +348,7 @@ public sealed class IncidentTests
         recorder.Record(TestClusters.Healthy());
         recorder.Record(TestClusters.HungLeader(), 20);
 
-        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain(Ongoing("m1", EndpointCauses.DiskStalled));
+        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain(Ongoing("m1", StalledDiskCauses.DiskStalled));
     }
 
     [Theory]

@@ -341,7 +341,7 @@ public sealed class JournalTests : IDisposable
         var finding = journal.Backlog!.ToFinding();
         finding.Text.Should().Mention("journal", "since", "2 entries").And.MatchRegex(@"since 2.* \(.+\)");
         var diagnosed = Diagnosis.Diagnose(TestClusters.Healthy(), null, finding);
-        diagnosed.Findings.Should().Equal(finding with { Cluster = diagnosed.State.Name });
+        diagnosed.Findings.Should().Equal(finding);
         diagnosed.IsHealthy.Should().BeTrue("a journal failure does not affect etcd");
 
         Directory.Delete(RotatingFile.GetRotatedPath(JournalPath), recursive: true);

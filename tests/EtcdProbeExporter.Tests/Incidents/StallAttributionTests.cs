@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
@@ -23,7 +23,7 @@ public sealed class StallAttributionTests
 
         var cause = StallAttribution.None.Add(state, incident).Apply(incident, state).Cause;
 
-        (cause.Definition == DegradationCauses.StalledFsync).Should().Be(isCause);
+        (cause.Definition == SlowDiskSearch.StalledFsync).Should().Be(isCause);
     }
 
     [Fact]
@@ -32,11 +32,11 @@ public sealed class StallAttributionTests
         var state = CreateState(stalledMember: 1, secondsLater: 0);
         var stalls = StallAttribution.None.Add(state, _incident);
         var early = stalls.Apply(WithDurations(_incident, outage: 15, duration: 15), state);
-        early.Cause.Definition.Should().Be(DegradationCauses.StalledFsync);
+        early.Cause.Definition.Should().Be(SlowDiskSearch.StalledFsync);
 
         var late = stalls.Apply(WithDurations(early, outage: 7200, duration: 7200), state);
 
-        late.Faults.Should().NotContain(fault => fault.Definition == DegradationCauses.StalledFsync);
+        late.Faults.Should().NotContain(fault => fault.Definition == SlowDiskSearch.StalledFsync);
     }
 
     [Theory]

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
@@ -43,7 +43,7 @@ public sealed class TimelineEventFactoryTests
         var unhealthy = WithStateEnteredAt(TestIncidentRecorder.CreateCluster(leader: 2, 1), 0);
         var finding = Diagnosis.Diagnose(unhealthy).FindFault(unhealthy.Endpoints[0])!;
 
-        finding.Cause.Should().Be(EndpointCauses.Down);
+        finding.Cause.Should().Be(ProcessCauses.Down);
         SingleEvent(WithStateEnteredAt(TestIncidentRecorder.CreateCluster(leader: 2), 0), unhealthy).Should()
             .Be($"State m1:2379 healthy>unreachable: {finding.Text}");
         SingleEvent(unhealthy, WithStateEnteredAt(TestIncidentRecorder.CreateCluster(leader: 2), 12)).Should()

@@ -1,13 +1,14 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
+using EtcdProbeExporter.Tests.Probing;
 using Etcdserverpb;
 
-namespace EtcdProbeExporter.Tests.Probing.Optional;
+namespace EtcdProbeExporter.Tests.Monitoring;
 
 /// <summary>Tests the revisions at which hashes are requested, when a comparison is repeated, and its result.</summary>
 public sealed class HashProbeTests : IAsyncLifetime, IDisposable

@@ -1,13 +1,14 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
+using EtcdProbeExporter.Tests.Probing;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Probing.Optional;
+namespace EtcdProbeExporter.Tests.Monitoring;
 
 /// <summary>Tests when a CORRUPT alarm causes a hash comparison, and how long the result applies.</summary>
 public sealed class HashSchedulingTests : IAsyncLifetime, IDisposable

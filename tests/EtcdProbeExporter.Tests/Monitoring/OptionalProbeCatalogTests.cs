@@ -7,7 +7,7 @@ using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
 
-namespace EtcdProbeExporter.Tests.Probing.Optional;
+namespace EtcdProbeExporter.Tests.Monitoring;
 
 public sealed class OptionalProbeCatalogTests
 {

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
@@ -35,7 +34,7 @@ public sealed class ProcessEvidenceTests
 
         var sampled = await SampleAsync(sampler, endpoint with { AcceptsConnections = acceptsConnections }, EndpointState.Unresponsive);
 
-        EndpointCauses.Find(new(new(sampled, EndpointState.Unresponsive), TestClusters.Healthy(), DiagnosisMemory.None, []))!.Name
+        CauseCatalog.Find(new(new(sampled, EndpointState.Unresponsive), TestClusters.Healthy()))!.Name
             .Should().Be(cause);
     }
 

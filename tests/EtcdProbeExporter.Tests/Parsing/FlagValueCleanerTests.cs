@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Tests.Configuration.Settings;
 
-namespace EtcdProbeExporter.Tests.Configuration.Parsing;
+namespace EtcdProbeExporter.Tests.Parsing;
 
 /// <summary>Covers values as they arrive from docker run --env-file, systemd, manifests and Windows scripts.</summary>
 public sealed class FlagValueCleanerTests

@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Tests.Configuration.Parsing;
+namespace EtcdProbeExporter.Tests.Parsing;
 
 /// <summary>Covers configuration files that were pasted from web pages, chat tools or word processors.</summary>
 public sealed class HandWrittenYamlTests

@@ -1,6 +1,6 @@
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
-namespace EtcdProbeExporter.Tests.Configuration.Parsing;
+namespace EtcdProbeExporter.Tests.Parsing;
 
 public sealed class PrometheusDurationTests
 {

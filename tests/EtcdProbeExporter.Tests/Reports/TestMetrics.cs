@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -58,8 +59,8 @@ internal static class TestMetrics
     public static Diagnosis WithNotice(ClusterState state, params string[] degraded) => new(
         state,
         [
-            new Finding(Severity.Info, null, "an unrelated note", "EtcdNoLeader"),
-            new Finding(Severity.Info, null, "the disks are slow", "EtcdWalFsyncSlow")
+            new Finding(Severity.Info, null, "an unrelated note", AlertCatalog.NoLeader),
+            new Finding(Severity.Info, null, "the disks are slow", AlertCatalog.WalFsyncSlowTicket)
             {
                 AlertsIfLasting = true,
                 DegradedEndpoints = degraded,

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -31,5 +31,6 @@ public sealed class RunbookCommandLineTests
     }
 
     private static string BuildCommandLine(string? endpoint, ClusterConfiguration cluster) =>
-        RunbookCommandLine.Build(new Finding(Severity.Critical, endpoint, "", "EtcdDiskStalled"), TestClusters.HungLeader(), cluster);
+        RunbookCommandLine.Build(
+            new Finding(Severity.Critical, endpoint, "", AlertCatalog.DiskStalled), TestClusters.HungLeader(), cluster);
 }

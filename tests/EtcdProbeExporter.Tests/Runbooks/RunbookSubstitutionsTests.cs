@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
@@ -129,5 +130,5 @@ public sealed class RunbookSubstitutionsTests
     [InlineData("a'; reboot #", "'a'\\''; reboot #'")]
     [InlineData("a\nreboot", null)]
     public void Value_is_quoted_as_one_shell_word_or_rejected(string value, string? quoted) =>
-        RunbookSubstitutions.ShellQuote(value).Should().Be(quoted);
+        Shell.Quote(value).Should().Be(quoted);
 }

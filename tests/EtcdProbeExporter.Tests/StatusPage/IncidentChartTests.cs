@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.StatusPage;
-using EtcdProbeExporter.Tests.Diagnostics.Degradation;
+using EtcdProbeExporter.Tests.Diagnostics;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.StatusPage;

@@ -1,6 +1,9 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -147,7 +150,7 @@ public sealed class StatusPageTests
 
         System.Text.Encoding.UTF8.GetByteCount(page).Should().BeLessThan(300_000);
         page.Should().Contain("<title>PROBLEM: c30 - ").And.Contain("49 of 50 clusters");
-        page.IndexOf($"m1 {EndpointCauses.DiskStalled.PresentTense}", StringComparison.Ordinal).Should()
+        page.IndexOf($"m1 {StalledDiskCauses.DiskStalled.PresentTense}", StringComparison.Ordinal).Should()
             .BeInRange(0, page.IndexOf("Healthy: 49", StringComparison.Ordinal)).And
             .BeLessThan(page.IndexOf("<svg", StringComparison.Ordinal));
         page.Split("<section").Should().HaveCount(2, "only the unhealthy cluster is shown in full");
@@ -188,8 +191,8 @@ public sealed class StatusPageTests
         var page = RenderPage(state with { Incidents = recorder.History.Incidents });
 
         var list = page[page.IndexOf("<ul class=\"findings", StringComparison.Ordinal)..page.IndexOf("</ul>", StringComparison.Ordinal)];
-        list.Should().Contain($"<summary>{GetSummary(EndpointCauses.Down)}", "only the evidence is collapsed");
-        new[] { ClusterCauses.WritesFailing, ClusterCauses.QuorumLost, EndpointCauses.Down }.Select(GetSummary)
+        list.Should().Contain($"<summary>{GetSummary(ProcessCauses.Down)}", "only the evidence is collapsed");
+        new[] { ClusterCauses.WritesFailing, ClusterCauses.QuorumLost, ProcessCauses.Down }.Select(GetSummary)
             .Select(text => list.IndexOf(text, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
         page.Should().Contain("<div class=\"drawing\"");
 
@@ -209,10 +212,11 @@ public sealed class StatusPageTests
     public void Recommended_action_appears_directly_under_its_finding()
     {
         var diagnosis = Diagnosis.Diagnose(TestClusters.HungLeader());
-        var other = diagnosis.Findings[0] with { Step = diagnosis.FirstStep! with { Text = "check <m1>" } };
+        var other = diagnosis.Findings[0];
+        var steps = diagnosis.Steps.ToDictionary();
+        steps[other] = diagnosis.FirstStep! with { Text = "check <m1>" };
 
-        var page = System.Net.WebUtility.HtmlDecode(
-            RenderPage(new ClusterReport(diagnosis with { Findings = [other, .. diagnosis.Findings.Skip(1)] })));
+        var page = System.Net.WebUtility.HtmlDecode(RenderPage(new ClusterReport(diagnosis with { Steps = steps })));
 
         page.Should().Contain($"<p class=\"now\"><strong>First step:</strong> {diagnosis.FirstStep!.Text}</p>")
             .And.Contain($"{other.Evidence}</p></details><p class=\"now\"><strong>Then:</strong> check <m1></p>");

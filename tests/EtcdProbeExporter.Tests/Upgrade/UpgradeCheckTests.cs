@@ -1,16 +1,19 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli.Check;
-using EtcdProbeExporter.Cli.Upgrade;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Releases;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
+using EtcdProbeExporter.Upgrade;
 
-namespace EtcdProbeExporter.Tests.Cli.Upgrade;
+namespace EtcdProbeExporter.Tests.Upgrade;
 
 public sealed class UpgradeCheckTests
 {
@@ -183,7 +186,7 @@ public sealed class UpgradeCheckTests
         var hung = Diagnosis.Diagnose(TestClusters.HungLeader());
         var other = CreateCluster("3.6.16") with
         {
-            Findings = [new Finding(Severity.Critical, null, "a guarantee was violated", "EtcdConsistencyViolation")],
+            Findings = [new Finding(Severity.Critical, null, "a guarantee was violated", AlertCatalog.ConsistencyViolation)],
         };
 
         CreatePlan(hung, "3.5.30").Blockers.Should().Contain(p => p.Text.Mentions("m1:2379", "write_stalled"));
@@ -218,7 +221,7 @@ public sealed class UpgradeCheckTests
     {
         var ready = CreateCluster("3.6.16") with
         {
-            Findings = [new Finding(Severity.Warning, null, "expires soon", "EtcdCertificateExpiring")],
+            Findings = [new Finding(Severity.Warning, null, "expires soon", AlertCatalog.CertificateExpiringTicket)],
         };
 
         CheckRunner.GetExitCode([WithPlan(ready, "3.7")], FailOn.Warning).Should().Be(0);

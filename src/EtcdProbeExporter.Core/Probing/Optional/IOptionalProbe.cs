@@ -5,7 +5,7 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Probing.Optional;
 
 /// <summary>
-/// A probe that runs alongside an endpoint's put, get and status probes, and is listed in <see cref="OptionalProbeCatalog"/>. A probe
+/// A probe that runs alongside an endpoint's put, get and status probes, and is listed in <c>OptionalProbeCatalog</c>. A probe
 /// implements <see cref="GetResult"/> and the methods that trigger it. Most need only <see cref="AddLoops"/>.
 /// </summary>
 internal interface IOptionalProbe

@@ -1,18 +1,20 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Cli.Upgrade;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Upgrade;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Cli.Check;

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Etcd.Sampling;
@@ -197,7 +197,7 @@ internal sealed class ClusterCheck(ClusterMonitor monitor)
             await SampleAsync([reporter], cancellationToken);
 
             // The traffic may come from a member that has started since it refused the connection. Another refusal costs no time.
-            var refusing = Latest.Endpoints.Where(e => EndpointCauses.HasProblem(e, ConnectionProblem.ConnectionRefused));
+            var refusing = Latest.Endpoints.Where(e => EndpointConditions.HasProblem(e, ConnectionProblem.ConnectionRefused));
             await Task.WhenAll(refusing.Select(e => _round.RunOnEndpointAsync(e.Probes.Address, _ => { }, cancellationToken)));
             monitor.Evaluate();
         }

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration.Parsing;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Cli.CheckDisk;
 

@@ -1,6 +1,6 @@
-using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Configuration.Settings;
 
 /// <summary>Reads the values of flags and environment variables into a flat map.</summary>
 internal static class CommandLineSettings

@@ -1,6 +1,6 @@
-using EtcdProbeExporter.Configuration.Settings;
+using EtcdProbeExporter.Parsing;
 
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Configuration.Settings;
 
 /// <summary>
 /// Checks for etcdctl environment variables that the exporter does not support. etcdctl reads every flag from a variable (etcd,

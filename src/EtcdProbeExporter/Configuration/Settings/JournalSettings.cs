@@ -1,5 +1,5 @@
 using System.Globalization;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration.Settings;
 

@@ -1,5 +1,5 @@
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Logging;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration.Settings;
 

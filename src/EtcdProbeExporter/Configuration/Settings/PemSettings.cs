@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common.Certificates;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration.Settings;
 

@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration.Settings;
 
@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Configuration.Settings;
 /// configuration file, the help page, check-config, docs/configuration.md and the tests are all driven by these definitions.
 /// </summary>
 /// <param name="names">The key path, flags and environment variables of the setting, separated by spaces.</param>
-internal abstract class Setting(string names, ValueParser parser, string help)
+internal abstract class Setting(string names, ValueParser parser, string help) : ISetting
 {
     /// <summary>
     /// The key path in the file, such as <c>probe.interval</c> (relative to its cluster), or null if the file cannot set it.

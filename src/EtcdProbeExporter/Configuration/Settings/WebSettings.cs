@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration.Settings;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Configuration.Srv;
 

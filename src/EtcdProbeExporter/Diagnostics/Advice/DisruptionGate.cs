@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>
 /// Decides whether the exporter may advise stopping, restarting or replacing a member. This is a pure function of the memory and the
@@ -35,9 +36,7 @@ internal static class DisruptionGate
         // Nothing is known about a gap between evaluations, so evidence has not held across it.
         var followsWithoutGap = memory.EvaluatedAt is { } evaluatedAt && now - evaluatedAt <= memory.MaxSampleAge;
         var previous = followsWithoutGap ? memory.Suspects : memory.Suspects.Clear();
-        var candidates = findings.Where(f => f.Cause is { IsDisruptive: true } && state.FindEndpoint(f.Endpoint) is not null)
-            .OrderBy(f => f.Cause!.Specificity).DistinctBy(f => f.Endpoint)
-            .Select(f => (Endpoint: state.FindEndpoint(f.Endpoint)!, Cause: f.Cause!)).ToList();
+        var candidates = FindCandidates(findings, state).OrderBy(c => c.Cause.Specificity).DistinctBy(c => c.Endpoint.Label).ToList();
         var suspects = previous.Clear();
         var denials = ImmutableDictionary<string, GateDenial>.Empty;
         var next = memory with { EvaluatedAt = now };
@@ -85,6 +84,17 @@ internal static class DisruptionGate
         }
 
         return new GateDecision(next with { Suspects = suspects }, approved, denials, isDataAtRisk);
+    }
+
+    private static IEnumerable<(EndpointHealth Endpoint, Cause Cause)> FindCandidates(IEnumerable<Finding> findings, ClusterState state)
+    {
+        foreach (var finding in findings)
+        {
+            if (finding.Cause is { IsDisruptive: true } cause && state.FindEndpoint(finding.Endpoint) is { } endpoint)
+            {
+                yield return (endpoint, cause);
+            }
+        }
     }
 
     private static bool IsReplacement(Cause cause) => cause.Action == RemediationAction.Replace;

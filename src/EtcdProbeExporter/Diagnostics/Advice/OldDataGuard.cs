@@ -1,9 +1,12 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>
 /// Keeps every step from bringing a member with the old data into a cluster that was emptied or restored. Adding or replacing that member
@@ -31,8 +34,8 @@ internal static class OldDataGuard
             return null;
         }
 
-        var isRecent = state.TakenAt - restore.At < ClusterFindings.ReportingDuration;
-        if (endpoint is not null && UnreachableStep.IsProxy(endpoint, state))
+        var isRecent = state.TakenAt - restore.At < ConsistencyFindings.ReportingDuration;
+        if (endpoint is not null && EndpointConditions.IsProxy(endpoint, state))
         {
             // With a leader, the step starts only the proxy. Without one, it starts members of which nothing is known.
             return isRecent && !state.View.HasEffectiveLeader ? (RemediationAction.Investigate, KeepOldData) : null;
@@ -47,27 +50,14 @@ internal static class OldDataGuard
         var mayReplaceOldData = cause.Action == RemediationAction.Replace && isRecent;
 
         // Discovery drops the endpoints of the members that the new cluster does not list.
-        var isMemberMissing = HasShrunkWithRestore(state, earlier)
-            || state.Endpoints.Any(member => !UnreachableStep.IsProxy(member, state) && HasMissed(restore, member));
+        var isMemberMissing = RestoreFinding.HasShrunkWithRestore(state, earlier)
+            || state.Endpoints.Any(member => !EndpointConditions.IsProxy(member, state) && HasMissed(restore, member));
         return mayReplaceOldData || isMemberMissing ? (RemediationAction.Investigate, KeepOldData) : null;
     }
 
     /// <summary>Whether the step would need this guard after a rollback that the exporter missed, because it restarted too.</summary>
     public static bool IsUnguarded(FirstStep step, ClusterState state) =>
         state.Restores is [] && AppliesTo(step.Cause) && step.Action == step.Cause.Action;
-
-    /// <summary>Whether the cluster lost members when it was emptied or restored, as when kubeadm's first member starts empty.</summary>
-    public static bool HasShrunkWithRestore(ClusterState state, LargerMembership? earlier)
-    {
-        if (earlier is null || state.Restores is not [.., var restore] || state.View.Voters is not { Count: <= 2 })
-        {
-            return false;
-        }
-
-        // The new member list can arrive after the responses that show the restore.
-        var shrunkAt = state.TakenAt - (state.Probes.TakenAt - earlier.SeenAt);
-        return shrunkAt < restore.At + ClusterState.MembershipChangeDuration;
-    }
 
     private static bool AppliesTo(Cause cause) => cause.StartsMember || cause.Action == RemediationAction.Replace;
 

@@ -1,8 +1,15 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
+using EtcdProbeExporter.Diagnostics.Checks.Space;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>
 /// Ranks the problems of a cluster. The first one provides the headline, the first step and the cause of the incident. The numbered rules
@@ -11,27 +18,27 @@ namespace EtcdProbeExporter.Diagnostics;
 internal static class Ranking
 {
     /// <summary>Returns the findings that require action and that no other finding explains, most urgent first.</summary>
-    public static List<Finding> Rank(IReadOnlyList<Finding> findings, ClusterState state)
+    public static List<Finding> Rank(IReadOnlyList<Finding> findings, IReadOnlyDictionary<Finding, FirstStep> steps, ClusterState state)
     {
         var hasOutage = HasOutage(state);
-        var problems = findings.Where(finding => finding is { Step: not null, CausedBy: null, Level: not Severity.Info }).ToList();
+        var problems = findings.Where(finding => finding is { Cause: not null, CausedBy: null, Level: not Severity.Info }).ToList();
 
         // A consequence is fixed at its cause, and a fault that resolves itself must not hold up another step.
         var critical = problems.FindAll(finding =>
-            finding is { IsCriticalFault: true, IsAlwaysConsequence: false, Step.Action: not RemediationAction.Wait });
+            finding is { IsCriticalFault: true, IsAlwaysConsequence: false } && steps[finding].Action != RemediationAction.Wait);
         return problems
 
             // Rule 1: evidence that the members' data differs.
             .OrderByDescending(finding => finding.IsAboutData)
 
             // Rule 2: a problem that keeps failed members from coming back.
-            .ThenByDescending(finding => GetUrgency(finding, findings, state) <= Urgency.BlocksRecovery)
+            .ThenByDescending(finding => GetUrgency(finding, steps[finding], findings, state) <= Urgency.BlocksRecovery)
 
             // Rule 3: critical faults, and the faults that may explain them.
             .ThenByDescending(finding => critical.Exists(fault => fault == finding || MayExplain(finding, fault, state)))
 
             // Rules 4 to 7, which also order the findings of rule 3.
-            .ThenBy(finding => GetUrgency(finding, findings, state))
+            .ThenBy(finding => GetUrgency(finding, steps[finding], findings, state))
 
             // The other keys break ties. Slowness that delays every write precedes slowness on one member.
             .ThenByDescending(finding => finding.Impact == Impact.AllWrites)
@@ -40,13 +47,13 @@ internal static class Ranking
             .ThenBy(finding => hasOutage ? Severity.Critical : finding.Level)
 
             // A resource that is known to be slow precedes slowness without a known cause, and a standing warning such as an old backup.
-            .ThenByDescending(finding => finding.Cause!.IsDegradation)
+            .ThenByDescending(finding => finding.IsDegradation)
 
             // The cause that says more about what is wrong.
-            .ThenBy(finding => finding.Cause!.Specificity)
+            .ThenBy(finding => steps[finding].Cause.Specificity)
 
             // The quickest and safest action. For example, a member that only needs to be started is brought back first.
-            .ThenBy(finding => finding.Step!.Action)
+            .ThenBy(finding => steps[finding].Action)
 
             // The older problem, so that a new one does not change the step while an operator follows it.
             .ThenByDescending(finding => finding.Age)
@@ -63,7 +70,7 @@ internal static class Ranking
     public static bool MakesQuorumWait(Finding fault, Finding degradation, ClusterState state)
     {
         var missingVoter = state.View.Voters?.FirstOrDefault(voter => IsMissing(voter.Endpoint) && voter.Endpoint!.Label == fault.Endpoint);
-        if (missingVoter is null || fault.Cause!.IsExporterSide)
+        if (missingVoter is null || fault.IsExporterSide)
         {
             return false;
         }
@@ -92,7 +99,7 @@ internal static class Ranking
             return true;
         }
 
-        if (finding.Endpoint is null || finding.Cause!.IsExporterSide)
+        if (finding.Endpoint is null || finding.IsExporterSide)
         {
             return false;
         }
@@ -104,13 +111,13 @@ internal static class Ranking
 
         // Requests that were sent before an election still wait for the previous leader.
         var isOnLeader = finding.Endpoint == state.View.Leader?.Endpoint || finding.Endpoint == state.PreviousLeader?.Endpoint;
-        return finding.Endpoint == critical.Endpoint || (isOnLeader && critical.Cause!.Symptom == SymptomKind.Failure);
+        return finding.Endpoint == critical.Endpoint || (isOnLeader && critical.Symptom == SymptomKind.Failure);
     }
 
-    private static Urgency GetUrgency(Finding finding, IReadOnlyList<Finding> findings, ClusterState state)
+    private static Urgency GetUrgency(Finding finding, FirstStep step, IReadOnlyList<Finding> findings, ClusterState state)
     {
         // Rule 1: of all the evidence about data, the members that still hold the original data come first.
-        if (finding.Cause == EndpointCauses.InOriginalCluster)
+        if (finding.Cause == MembershipCauses.InOriginalCluster)
         {
             return Urgency.DataAtRisk;
         }
@@ -129,56 +136,54 @@ internal static class Ranking
 
         if (finding.IsFault)
         {
-            return GetFaultUrgency(finding, state);
+            return GetFaultUrgency(finding, step, state);
         }
 
         // Rule 7: a problem that does not affect clients yet. Certificates that were issued together expire together. etcd's own come
         // first, because all of its clients depend on them.
-        return finding.Cause!.Name == LatentCauses.ClientCertificateExpiring.Name && findings.Any(other => ExpiresWith(finding, other))
+        return finding.Cause == CertificateFindings.ClientCertificateExpiring && findings.Any(other => ExpiresWith(finding, other))
             ? Urgency.ExporterCertificateAfterEtcd
             : Urgency.Prevention;
     }
 
     /// <summary>The first matching case applies. <see cref="Urgency"/> defines the order of the results.</summary>
-    private static Urgency GetFaultUrgency(Finding fault, ClusterState state) => fault switch
+    private static Urgency GetFaultUrgency(Finding fault, FirstStep step, ClusterState state) => fault switch
     {
         _ when fault.Cause == ClusterCauses.NoLeader => Urgency.NoLeader,
         { IsClusterImpact: true, Level: Severity.Critical } => Urgency.UnexplainedOutage,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { IsSlowness: true } => Urgency.Degradation,
         { Cause.IsExporterSide: true } when MayAffectPeers(fault, state) => Urgency.RepairExporter,
-        { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } } when IsAnyMemberLeaderless(state) =>
+        { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } }
+            when EndpointConditions.IsAnyMemberLeaderless(state) =>
             Urgency.ExporterWhileLeaderless,
-        { Step.Action: RemediationAction.Investigate or RemediationAction.Wait } => Urgency.Investigate,
+        _ when step.Action is RemediationAction.Investigate or RemediationAction.Wait => Urgency.Investigate,
         { Cause.IsExporterSide: true } => Urgency.RepairExporter,
         _ => Urgency.Repair,
     };
 
     private static bool MayAffectPeers(Finding fault, ClusterState state) =>
-        state.FindEndpoint(fault.Endpoint) is { } endpoint && ConfigurationStep.IsCaChangedOnMember(fault.Cause!, endpoint.Probes, state);
-
-    public static bool IsAnyMemberLeaderless(ClusterState state) =>
-        state.Endpoints.Any(endpoint => endpoint is { State: EndpointState.NoLeader } or { Probes.Status.HasLeader: false });
+        fault.Cause is { } cause && state.FindEndpoint(fault.Endpoint) is { } endpoint
+        && ConfigurationStep.IsCaChangedOnMember(cause, endpoint.Probes, state);
 
     private static bool BlocksRecovery(Finding finding, IReadOnlyList<Finding> findings, ClusterState state)
     {
-        if (finding.Cause == LatentCauses.DiskFull)
+        if (finding.Cause == DiskSpaceFinding.DiskFull)
         {
             return MayFullDiskKeepMemberDown(findings, state);
         }
 
-        // The name is compared, because a critical certificate finding has a copy of the cause with another alert.
-        if (finding.Cause!.Name == LatentCauses.PeerCertificateExpiring.Name)
+        if (finding.Cause == CertificateFindings.PeerCertificateExpiring)
         {
             return finding.Expiry is { HasExpired: true } && MayPeerCertificateExplainFaults(findings);
         }
 
-        return LatentCauses.IsNeverStarted(finding.Cause) && IsMissingForQuorum(findings, state);
+        return MembershipCauses.IsNeverStarted(finding.Cause) && IsMissingForQuorum(findings, state);
     }
 
     private static bool MayFullDiskKeepMemberDown(IReadOnlyList<Finding> findings, ClusterState state) =>
         findings.Any(other => other is { IsFault: true, Cause.IsConnectionFailure: true })
-        && !findings.Any(other => other.Cause == EndpointCauses.DownWithFullDisk)
+        && !findings.Any(other => other.Cause == ProcessCauses.DownWithFullDisk)
         && state.View is not { FailureTolerance: < 0, Voters.Count: > 1 }; // Members on other nodes can restore quorum sooner.
 
     /// <summary>
@@ -186,7 +191,7 @@ internal static class Ranking
     /// </summary>
     private static bool MayPeerCertificateExplainFaults(IReadOnlyList<Finding> findings) =>
         findings.Any(other => other.IsFault)
-        && !findings.Any(other => other.Cause == EndpointCauses.Down || other.Cause is { StopsWrites: true, IsDetermined: true });
+        && !findings.Any(other => other.Cause == ProcessCauses.Down || other.Cause is { StopsWrites: true, IsDetermined: true });
 
     /// <summary>Whether the member that never started explains a lost quorum, or is the only one that is missing.</summary>
     private static bool IsMissingForQuorum(IReadOnlyList<Finding> findings, ClusterState state)
@@ -204,7 +209,7 @@ internal static class Ranking
     /// <summary>A member that is down must be started in any case, so that step stays first.</summary>
     private static bool IsLeaderlessWithAllRunning(IReadOnlyList<Finding> findings, ClusterState state) =>
         !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
-        && !findings.Any(other => other.Cause == EndpointCauses.Down);
+        && !findings.Any(other => other.Cause == ProcessCauses.Down);
 
     /// <summary>Returns whether the other finding is about a certificate of etcd that expires at most a day after the exporter's.</summary>
     private static bool ExpiresWith(Finding exporterCertificate, Finding other) =>

@@ -1,46 +1,42 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>
-/// The recommended first step: an action, its target, and its text with this cluster's names filled in. The step must be safe to
-/// follow without any other knowledge, so it stops, restarts or replaces a member only if <see cref="DisruptionGate"/> has approved that.
-/// Every finding with a cause gets a step, and <see cref="Ranking"/> selects the cluster's first step among them.
+/// Turns the step that a finding proposes into the one that is shown. The step must be safe to follow without any other knowledge, so it
+/// stops, restarts or replaces a member only if <see cref="DisruptionGate"/> has approved that.
 /// </summary>
-internal sealed record FirstStep(Cause Cause, string Text)
+internal static class StepAdvisor
 {
-    public RemediationAction Action { get; init; } = Cause.Action;
+    /// <summary>Returns the step for each finding that has one. A consequence gets the step of its root cause.</summary>
+    public static Dictionary<Finding, FirstStep> AdviseAll(
+        IEnumerable<Finding> findings, ClusterState state, GateDecision? gate = null, Signal? largestChange = null)
+    {
+        var steps = new Dictionary<Finding, FirstStep>(ReferenceEqualityComparer.Instance);
+        foreach (var finding in findings)
+        {
+            if (Advise(finding.CausedBy ?? finding, state, gate, largestChange) is { } step)
+            {
+                steps[finding] = step;
+            }
+        }
 
-    public RemediationTarget Target { get; init; } = Cause.Target;
-
-    /// <summary>The endpoint to act on, or null if the step concerns the whole cluster.</summary>
-    public string? Endpoint { get; private init; }
-
-    /// <summary>The name of the endpoint's member, or empty if it is unknown or not unique.</summary>
-    public string Member { get; private init; } = "";
-
-    public string Node { get; private init; } = "";
-
-    /// <summary>The shell command with which <see cref="Text"/> ends, or null. Views must not wrap it.</summary>
-    public string? Command { get; private init; }
-
-    /// <summary>The runbook to which <see cref="Text"/> refers, or null if it refers to none.</summary>
-    public string? Runbook { get; private init; }
-
-    /// <summary>For a step that is repeated on each member, the endpoints in order, with the leader last.</summary>
-    public IReadOnlyList<string> EndpointOrder { get; private init; } = [];
+        return steps;
+    }
 
     /// <param name="state">The cluster state that produced the finding.</param>
     /// <param name="gate">The gate's decision for this evaluation. If null, every disruptive step is denied.</param>
     /// <param name="largestChange">The signal that rose most when the problem began, or null.</param>
-    public static FirstStep? FromFinding(Finding finding, ClusterState state, GateDecision? gate = null, Signal? largestChange = null)
+    public static FirstStep? Advise(Finding finding, ClusterState state, GateDecision? gate = null, Signal? largestChange = null)
     {
         if (finding.Cause is not { } cause)
         {
@@ -48,19 +44,20 @@ internal sealed record FirstStep(Cause Cause, string Text)
         }
 
         var endpoint = state.FindEndpoint(finding.Endpoint);
+        var proposed = finding.StepTemplate;
         var correctsAddress = cause is { IsExporterSide: true, Target: RemediationTarget.Configuration };
         if (correctsAddress && endpoint?.Probes.Source == EndpointSource.Discovered)
         {
             // The address is not in the configuration, so there is nothing to correct there.
             cause = cause with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };
-            finding = finding with { StepTemplate = RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["discovered"]) };
+            proposed = RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["discovered"]);
         }
 
         var step = new FirstStep(cause, Text: "")
         {
             Endpoint = endpoint?.Label,
             Member = endpoint is null ? "" : DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View),
-            Node = endpoint is null ? "" : GetNodeName(endpoint.Probes, state.View),
+            Node = endpoint is null ? "" : DisplayFormat.GetNodeName(endpoint.Probes, state.View),
             EndpointOrder = cause.Target == RemediationTarget.DatabaseSpace ? GetEndpointsLeaderLast(state) : [],
         };
 
@@ -74,66 +71,31 @@ internal sealed record FirstStep(Cause Cause, string Text)
         if (OldDataGuard.FindSafeStep(cause, endpoint, state, gate?.Memory.LargerMembership) is var (action, template))
         {
             var target = action == cause.Action ? cause.Target : RemediationTarget.None;
-            return step.WithText(template, state) with { Action = action, Target = target, Runbook = AlertCatalog.DataRolledBack.Name };
+            var safeStep = step with { Action = action, Target = target, ProtectsOldData = true };
+            return safeStep.WithText(template, state) with { Runbook = AlertCatalog.DataRolledBack.Name };
         }
 
-        return step.WithText(SelectTemplate(finding, state, largestChange), state) with { Runbook = cause.StepRunbook };
+        // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
+        proposed ??= UndeterminedStep.Find(finding, cause, state, largestChange) ?? cause.StepTemplate;
+        return step.WithText(proposed, state) with { Runbook = cause.StepRunbook };
     }
 
-    /// <summary>
-    /// Returns the host of the endpoint. A loopback address is meaningless on another machine, so it is replaced with the host of the
-    /// member's peer URL or, failing that, the configured endpoint name.
-    /// </summary>
-    public static string GetNodeName(EndpointSnapshot endpoint, ClusterView view)
-    {
-        if (!endpoint.Address.IsLoopback)
-        {
-            return endpoint.Address.Host;
-        }
-
-        var member = view.FindMember(endpoint)?.Id;
-        var peer =
-            view.MemberList?.FirstOrDefault(m => m.Id == member)?.PeerUrls.FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url));
-        if (Uri.TryCreate(peer, UriKind.Absolute, out var url))
-        {
-            return url.Host.Trim('[', ']');
-        }
-
-        return endpoint.Address.Name ?? endpoint.Address.Host;
-    }
-
-    /// <summary>
-    /// Every cause has a step in <c>first_steps</c>, which the runbook also shows. That text must hold without any measurements, so the
-    /// diagnosis prefers a step that uses them.
-    /// </summary>
-    private static string SelectTemplate(Finding finding, ClusterState state, Signal? largestChange)
-    {
-        // The check that found the cause wrote this one, as SlowDiskStep does for a slow disk.
-        if (finding.StepTemplate is { } fromEvidence)
-        {
-            return fromEvidence;
-        }
-
-        // Without a determined cause, the measurements can still say where to start.
-        return UndeterminedStep.Find(finding, state, largestChange) ?? finding.Cause!.StepTemplate;
-    }
-
-    /// <summary>Returns this step with the template as its text, and the placeholders filled in.</summary>
-    private FirstStep WithText(string template, ClusterState state)
+    /// <summary>Returns the step with the template as its text, and the placeholders filled in.</summary>
+    private static FirstStep WithText(this FirstStep step, string template, ClusterState state)
     {
         var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
-        return this with { Text = RunbookSteps.FillPlaceholders(template, ResolvePlaceholder), Command = command };
+        return step with { Text = RunbookSteps.FillPlaceholders(template, ResolvePlaceholder), Command = command };
 
         string ResolvePlaceholder(string name) => name switch
         {
             "cluster" => state.Probes.Name,
             "permission" => PermissionGrant.Describe(state.Access),
             "command" => command!,
-            "member" when LatentCauses.IsNeverStarted(Cause) => FormatMembersThatNeverStarted(state.View),
-            _ when Endpoint is null => $"that {name}",
-            "member" when Member.Length > 0 => Member,
-            "node" => Node,
-            _ => Endpoint,
+            "member" when MembershipCauses.IsNeverStarted(step.Cause) => FormatMembersThatNeverStarted(state.View),
+            _ when step.Endpoint is null => $"that {name}",
+            "member" when step.Member.Length > 0 => step.Member,
+            "node" => step.Node,
+            _ => step.Endpoint,
         };
     }
 

@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Advice;
 
 /// <summary>The kinds of problems, most urgent first. The <see cref="Ranking"/> also moves critical faults ahead.</summary>
 internal enum Urgency

@@ -1,34 +1,14 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>
 /// The definition of one failure mode: its name, kind, evidence, step and text. The status page, the JSON API, <c>check</c>,
-/// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. A property belongs here only if several causes set
-/// it. Code that treats one or two causes specially, such as <see cref="Ranking"/>, compares with those causes instead.
+/// <c>report</c>, alerts and runbooks all use the cause that the evaluation selected. The model and the tracking know a cause only by
+/// these properties.
 /// </summary>
-/// <remarks>
-/// A new cause needs these edits. <c>CauseDefinitionTests</c> fails if a cause is not listed, or if its step does not match its action.
-/// <list type="number">
-/// <item>
-/// Define it in <see cref="EndpointCauses"/>, <see cref="ClusterCauses"/> or <see cref="DegradationCauses"/>, and add it to the list in
-/// that class. <see cref="LatentCauses"/> has no list. Set its <see cref="Kind"/>, which a degradation must have. Set <see cref="Symptom"/>
-/// if a slow resource can produce the cause, and <see cref="OtherAlerts"/> if it fires several. An alert that no cause uses yet needs a
-/// field in <see cref="AlertCatalog"/>.
-/// </item>
-/// <item>
-/// Detect it. An endpoint cause with a <see cref="State"/> needs only its <see cref="Condition"/>, and a degradation needs a search, which
-/// runs only while <c>DegradationTracker.MayBeDegraded</c> holds. Any other cause needs a finding from a check that
-/// <see cref="Diagnosis"/> observes, such as <see cref="EndpointFindings"/> or <see cref="ClusterFindings"/>.
-/// </item>
-/// <item>
-/// Add its step to <c>first_steps</c> of its alert in <c>Alerting/Templates</c>, unless the default fits. The default is the last entry,
-/// which is named <c>otherwise</c>. The tests reject a key that names no cause.
-/// </item>
-/// <item>Run <c>eng/generate.sh</c>, which updates the generated rules and <c>docs/causes.md</c>.</item>
-/// </list>
-/// </remarks>
+/// <remarks>"Adding a cause" in CONTRIBUTING.md lists the edits that a new cause needs.</remarks>
 /// <param name="Name">
 /// The public name, which is a metric label value and therefore never changes. If the alert's <c>first_steps</c> has an entry with this
 /// name, that is the step. Many causes, such as <c>slow_disk</c>, have none and use the <c>otherwise</c> entry.
@@ -51,7 +31,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>How well the cause explains other faults.</summary>
     public Specificity Specificity { get; init; }
 
-    /// <summary>How a degradation can lead to this cause. <see cref="Degradation.Attribution"/> decides whether it did.</summary>
+    /// <summary>How a degradation can lead to this cause. <c>Attribution</c> decides whether it did.</summary>
     public SymptomKind Symptom { get; init; }
 
     /// <summary>The alerts, other than <see cref="Alert"/>, that give the step of this cause instead of their own.</summary>
@@ -60,13 +40,16 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
     public bool StopsWrites { get; init; }
 
-    // The evidence. EndpointCauses.Find tests the state, the location and the conditions. Other causes are found by their own checks.
+    /// <summary>Whether an alert rule matches the name, so that the metric label must always keep it.</summary>
+    public bool IsMatchedByRules { get; init; }
+
+    // The evidence. CauseCatalog.Find tests the state, the location and the conditions. Other causes are found by their own checks.
 
     /// <summary>
-    /// The measurement that justifies the action, as listed in docs/causes.md. It is empty if the definition only names an observation.
+    /// The measurement that justifies the action, as listed in docs/causes.md. It is null if the definition only names an observation.
     /// The cause is then not determined, and the action must be <see cref="RemediationAction.Investigate"/>.
     /// </summary>
-    public string RequiredEvidence { get; init; } = "";
+    public string? RequiredEvidence { get; init; }
 
     /// <summary>The endpoint state to which the cause applies. Null if it applies to a healthy endpoint or to the cluster.</summary>
     public EndpointState? State { get; init; }
@@ -113,6 +96,8 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     // The rest follows from the definition.
 
+    public bool HasEvidence => RequiredEvidence is not null;
+
     public bool IsAboutData => Kind == CauseKind.Data;
 
     public bool IsDegradation => Kind == CauseKind.Degradation;
@@ -125,7 +110,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Whether the endpoint cannot be connected to. This also applies to a member that is restarted for another reason.</summary>
     public bool IsConnectionFailure => State is { } state && EndpointStateTraits.Get(state).IsDisconnected;
 
-    /// <summary>Whether the step takes a member out of service, and must therefore pass <see cref="DisruptionGate"/>.</summary>
+    /// <summary>Whether the step takes a member out of service, and must therefore pass <c>DisruptionGate</c>.</summary>
     public bool IsDisruptive => Action is RemediationAction.Stop or RemediationAction.Restart or RemediationAction.Replace;
 
     public Severity Level => Alert.Severity;
@@ -138,58 +123,6 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
 
     /// <summary>The text of the first step, with its placeholders not yet filled in.</summary>
     public string StepTemplate => RunbookSteps.ForAlert(Alert.Name).GetText([Name]);
-
-    /// <summary>Returns the definition that matches a recorded fault.</summary>
-    /// <param name="name">The name of the cause, or null if the fault was recorded by a release that did not name causes.</param>
-    /// <param name="alert">The alert name that was recorded with the fault.</param>
-    /// <param name="state">The state of the endpoint, or null for a cluster-wide fault.</param>
-    public static Cause FromRecordedFault(string? name, string alert, EndpointState? state, StallLocation? location)
-    {
-        if (name is not null && FindByName(name, alert, state) is { } named)
-        {
-            return named;
-        }
-
-        // Early releases recorded no cause.
-        return state is { } endpointState ? InferEndpointCause(alert, endpointState, location) : InferClusterCause(alert);
-    }
-
-    /// <summary>Several definitions can share a name. The alert tells them apart, and then the state.</summary>
-    private static Cause? FindByName(string name, string alert, EndpointState? state) => Index.ByName[name]
-        .OrderByDescending(definition => definition.Alert.Name == alert)
-        .ThenByDescending(definition => definition.State == state)
-        .FirstOrDefault();
-
-    /// <summary>The last definition for a state is the one that needs no further evidence.</summary>
-    private static Cause InferEndpointCause(string alert, EndpointState state, StallLocation? location)
-    {
-        var forState = EndpointCauses.All.Where(definition => definition.Matches(state, location));
-        if (forState.LastOrDefault(definition => definition.Alert.Name == alert) is { } forStateAndAlert)
-        {
-            return forStateAndAlert;
-        }
-
-        // The fault of an endpoint in a normal state, such as a hash mismatch, has a definition without a state.
-        if (EndpointStateTraits.Get(state).IsNormal
-            && EndpointCauses.All.FirstOrDefault(definition => definition.State is null && definition.Alert.Name == alert) is { } forAlert)
-        {
-            return forAlert;
-        }
-
-        return forState.LastOrDefault() ?? EndpointCauses.Unknown;
-    }
-
-    private static Cause InferClusterCause(string alert) =>
-        ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing;
-
-    /// <summary>
-    /// An open incident looks up its causes many times per evaluation. The class is nested so that it is initialized after the causes.
-    /// </summary>
-    private static class Index
-    {
-        public static readonly ILookup<string, Cause> ByName =
-            EndpointCauses.All.Concat(ClusterCauses.All).Concat(DegradationCauses.All).ToLookup(definition => definition.Name);
-    }
 }
 
 /// <summary>How well a fault explains other faults, best first.</summary>

@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>What a <see cref="Cause"/> is about.</summary>
 internal enum CauseKind
@@ -12,8 +12,14 @@ internal enum CauseKind
     /// </summary>
     Data,
 
-    /// <summary>A resource that cannot keep up. See <see cref="DegradationCauses"/>.</summary>
+    /// <summary>The whole cluster has lost data, but its members agree.</summary>
+    Rollback,
+
+    /// <summary>A resource that cannot keep up. A search finds it by comparing the members, and its step is never disruptive.</summary>
     Degradation,
+
+    /// <summary>Slow requests for which no resource has been identified.</summary>
+    UndeterminedSlowness,
 
     /// <summary>A problem in the exporter's configuration, credentials or environment. Other etcd clients may be unaffected.</summary>
     ExporterSide,

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>
 /// One of the two disk operations that etcd measures. It can be slow in three senses: <see cref="IsAboveThreshold"/> makes a member a

@@ -1,11 +1,12 @@
 using System.Globalization;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>Formats values for display, so that the tables, the status page and the findings use the same text.</summary>
 internal static class DisplayFormat
@@ -69,17 +70,6 @@ internal static class DisplayFormat
         var suffix = signal.Kind == SignalKind.Rate && signal.Unit != SignalUnit.Cores ? "/s" : "";
         return FormatValue(signal.Unit, value) + suffix;
     }
-
-    /// <summary>The limits keep a value from a broken member within the range of its type.</summary>
-    private static string FormatValue(SignalUnit unit, double value) => unit switch
-    {
-        SignalUnit.Bytes => FormatBytes((long)value),
-        SignalUnit.Seconds => FormatLatency(TimeSpan.FromSeconds(Math.Min(value, int.MaxValue))),
-        SignalUnit.Cores => $"{value:0.00} cores",
-        SignalUnit.UnixTime => FormatTimestamp(DateTimeOffset.UnixEpoch.AddSeconds(Math.Min(value, uint.MaxValue))),
-        SignalUnit.Version => $"{Math.Floor(value / 1e6)}.{Math.Floor(value / 1e3) % 1e3}.{value % 1e3}",
-        _ => value < 10 ? $"{value:0.#}" : $"{value:0}",
-    };
 
     /// <summary>Formats a member at the start of a sentence, so that no headline reads "default: default is down".</summary>
     public static string FormatSubject(string member, string cluster) =>
@@ -188,36 +178,38 @@ internal static class DisplayFormat
         _ => GetMemberName(endpoint, view),
     };
 
-    /// <summary>Summarizes the cluster in one line: whether it is writable, its leader and its failure tolerance.</summary>
-    public static string FormatClusterSummary(Diagnosis diagnosis)
+    /// <summary>
+    /// Returns the host of the endpoint. A loopback address is meaningless on another machine, so it is replaced with the host of the
+    /// member's peer URL or, failing that, the configured endpoint name.
+    /// </summary>
+    public static string GetNodeName(EndpointSnapshot endpoint, ClusterView view)
     {
-        var state = diagnosis.State;
-        var view = diagnosis.State.View;
-        var writable = diagnosis.IsWritable switch
+        if (!endpoint.Address.IsLoopback)
         {
-            true => "writable",
-            false => "NOT WRITABLE",
-            null => state.Probes.GetClusterFailure(ProbeOperation.Put) is null ? "writes not probed" : "writability unknown",
-        };
-        if (!state.Probes.HasMembers)
-        {
-            return $"{writable}, member status unknown (probed only through {string.Join(" and ", state.Probes.Endpoints.Select(e => GetPluralName(e.Kind)).Distinct())})";
+            return endpoint.Address.Host;
         }
 
-        var leader = FormatLeader(view);
-        var term = state.Term is { } t ? $" at term {t}" : "";
-        var tolerance = view.FailureTolerance switch
+        var member = view.FindMember(endpoint)?.Id;
+        var peer =
+            view.MemberList?.FirstOrDefault(m => m.Id == member)?.PeerUrls.FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url));
+        if (Uri.TryCreate(peer, UriKind.Absolute, out var url))
         {
-            null => "failure tolerance unknown",
-            < 0 => "quorum lost",
-            1 => "tolerates 1 failure",
-            { } n => $"tolerates {n} failures",
-        };
-        var split = state.SplitBrain.State is SplitBrainState.Suspected or SplitBrainState.Confirmed
-            ? $", split brain {state.SplitBrain.State.Label()}"
-            : "";
-        return $"{writable}, {leader}{term}, {tolerance}{split}";
+            return url.Host.Trim('[', ']');
+        }
+
+        return endpoint.Address.Name ?? endpoint.Address.Host;
     }
+
+    /// <summary>The limits keep a value from a broken member within the range of its type.</summary>
+    private static string FormatValue(SignalUnit unit, double value) => unit switch
+    {
+        SignalUnit.Bytes => FormatBytes((long)value),
+        SignalUnit.Seconds => FormatLatency(TimeSpan.FromSeconds(Math.Min(value, int.MaxValue))),
+        SignalUnit.Cores => $"{value:0.00} cores",
+        SignalUnit.UnixTime => FormatTimestamp(DateTimeOffset.UnixEpoch.AddSeconds(Math.Min(value, uint.MaxValue))),
+        SignalUnit.Version => $"{Math.Floor(value / 1e6)}.{Math.Floor(value / 1e3) % 1e3}.{value % 1e3}",
+        _ => value < 10 ? $"{value:0.#}" : $"{value:0}",
+    };
 
     private static string FormatFailure(ProbeResult result, Func<FailureReason, string> formatReason) => result.Failure switch
     {
@@ -230,20 +222,6 @@ internal static class DisplayFormat
     };
 
     private static string GetMajorMinor(string version) => string.Join('.', version.Split('.').Take(2));
-
-    private static string GetPluralName(EndpointKind? kind) => kind == EndpointKind.Proxy ? "gRPC proxies" : "etcd-compatible servers";
-
-    private static string FormatLeader(ClusterView view)
-    {
-        if (view.Leader is not { } leader)
-        {
-            return view.HasLeader is null ? "leader unknown" : "no leader";
-        }
-
-        var name = MemberNames.Format(leader, view.MemberList);
-        var showsEndpoint = leader.Endpoint.Length > 0 && !MemberNames.IsShared(leader.MemberName, view.MemberList);
-        return showsEndpoint ? $"leader {name} ({leader.Endpoint})" : $"leader {name}";
-    }
 
     /// <summary>A load balancer has no member of its own. The one that last responded is not the one whose requests failed.</summary>
     private static string GetOwnMemberName(EndpointSnapshot endpoint, ClusterView view) =>

@@ -1,14 +1,13 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>
 /// A problem or a note, with its evidence. <paramref name="Endpoint"/> is null if the finding concerns the whole cluster.
-/// <paramref name="Runbook"/> is the name of the corresponding alert, whose page in <c>rules/runbooks</c> describes the remediation.
+/// A finding holds what was observed, and may propose a step. <c>Diagnosis.GetStep</c> returns the step that is advised.
 /// </summary>
-internal sealed record Finding(Severity Level, string? Endpoint, string Summary, string Runbook)
+internal sealed record Finding(Severity Level, string? Endpoint, string Summary, Alert Alert)
 {
     /// <summary>The evidence for <see cref="Summary"/>, or empty. Views omit it for a repeated or secondary finding.</summary>
     public string Evidence { get; init; } = "";
@@ -22,10 +21,8 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
     public CertificateExpiry? Expiry { get; init; }
 
-    public string GetRunbookUrl(Uri? exporter) => RunbookLink.GetUrlOrCommand(exporter, Runbook, Cluster, Endpoint);
-
-    /// <summary>The name of the cluster, or null until <see cref="Diagnosis"/> sets it.</summary>
-    public string? Cluster { get; init; }
+    /// <summary>The name of the page in <c>rules/runbooks</c> that describes the remediation.</summary>
+    public string Runbook => Alert.Name;
 
     /// <summary>The cause, or null for a note, which requires no action.</summary>
     public Cause? Cause { get; init; }
@@ -41,11 +38,8 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The kind of client work that the evidence quotes as having grown, or null.</summary>
     public Signal? GrownWork { get; init; }
 
-    /// <summary>The recommended first step, or null if there is none.</summary>
-    public FirstStep? Step { get; init; }
-
-    /// <summary>The text of <see cref="Step"/> with the endpoint and member filled in, or empty if there is no step.</summary>
-    public string StepText => Step?.Text ?? "";
+    /// <summary>How a degradation can lead to this finding. The value of a cause takes precedence.</summary>
+    public SymptomKind Symptom { get => Cause?.Symptom ?? field; init; }
 
     /// <summary>
     /// Whether the finding opens an incident, because something is failing now or will with the next member failure. False for a problem
@@ -84,7 +78,7 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     {
         get
         {
-            if (CausedBy is { IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) && !IsMatchedByRules(Cause))
+            if (CausedBy is { IsDegradation: true } root && root.DegradedEndpoints.Contains(Endpoint) && Cause?.IsMatchedByRules != true)
             {
                 return root.Cause;
             }
@@ -101,7 +95,9 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>Whether the finding is severe enough to page, and affects clients now.</summary>
     public bool IsCriticalFault => IsFault && Level == Severity.Critical;
 
-    public bool IsRollback => Cause == ClusterCauses.RolledBack;
+    public bool IsRollback => Cause?.Kind == CauseKind.Rollback;
+
+    public bool IsExporterSide => Cause?.IsExporterSide == true;
 
     public bool IsDegradation => Cause?.IsDegradation == true;
 
@@ -115,19 +111,19 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
 
     private char EvidenceSeparator => IsDegradation ? ';' : ':';
 
-    /// <summary>Returns whether an alert rule matches the cause's name, so that the metric label must always keep it.</summary>
-    public static bool IsMatchedByRules(Cause? cause) => cause == EndpointCauses.EntriesNotAppended;
+    /// <summary>Returns whether both findings report the same public cause, which can have a definition for each state.</summary>
+    public bool HasSameCause(Finding other) => Cause is not null && Cause.Name == other.Cause?.Name;
 
     /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
     public static Finding Create(Cause cause, string? endpoint, string summary, string evidence = "") =>
-        new(cause.Level, endpoint, summary, cause.Alert.Name) { Cause = cause, Evidence = evidence };
+        new(cause.Level, endpoint, summary, cause.Alert) { Cause = cause, Evidence = evidence };
 
     /// <summary>Creates a finding that opens an incident.</summary>
     public static Finding CreateFault(Cause cause, string? endpoint, string summary, string evidence = "") =>
         Create(cause, endpoint, summary, evidence) with { IsFault = true };
 
     /// <summary>Creates an informational finding that links to the runbook of the alert.</summary>
-    public static Finding CreateNote(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
+    public static Finding CreateNote(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert);
 
     /// <summary>Creates a note about a condition that fires the alert if it lasts.</summary>
     public static Finding CreatePendingNote(Alert alert, string? endpoint, string text) =>

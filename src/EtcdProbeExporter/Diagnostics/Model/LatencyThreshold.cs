@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>The p99 latencies at which an alert warns and pages.</summary>
 internal sealed record LatencyThreshold(TimeSpan Warning, TimeSpan Critical)

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>The target of a remediation action. Each member is a public JSON value.</summary>
 internal enum RemediationTarget

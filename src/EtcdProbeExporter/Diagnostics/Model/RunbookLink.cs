@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>Builds links to the runbook of an alert.</summary>
 internal static class RunbookLink

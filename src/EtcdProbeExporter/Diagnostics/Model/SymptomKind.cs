@@ -1,6 +1,6 @@
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
-/// <summary>The ways in which a cause can be the symptom of a degradation. <see cref="Degradation.Attribution"/> tests them.</summary>
+/// <summary>The ways in which a cause can be the symptom of a degradation. <c>Attribution</c> tests them.</summary>
 internal enum SymptomKind
 {
     /// <summary>No degradation explains the cause.</summary>

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Model;
 
 /// <summary>
 /// The thresholds of the alerts, whose default values are in <c>Alerting/Templates/settings.yml</c>. Findings and highlighted table cells

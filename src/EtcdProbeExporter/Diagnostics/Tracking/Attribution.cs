@@ -1,9 +1,8 @@
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>
 /// Decides which findings are consequences of a degradation. Every other finding remains a problem of its own. A consequence passes four
@@ -77,24 +76,12 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
     /// <summary>Returns whether the finding is a consequence.</summary>
     public bool Explains(Finding finding, ClusterState state)
     {
-        var symptom = GetSymptom(finding);
+        var symptom = finding.Symptom;
 
         // Slowness is compared with the current figures, so it does not matter what slowed the member down before. Each exit has its own
         // record of what preceded it.
         var cameFirst = symptom is SymptomKind.Slowness or SymptomKind.Exit || state.Probes.TakenAt - finding.Age >= EarliestSymptomAt;
         return cameFirst && GetAffectedEndpoints(finding, state).All(endpoint => ExplainsSymptom(symptom, endpoint, finding.Age));
-    }
-
-    private static SymptomKind GetSymptom(Finding finding)
-    {
-        if (finding.Cause is { } cause)
-        {
-            return cause.Symptom;
-        }
-
-        // Of the notes, only those about an endpoint's latest puts are symptoms.
-        var isAboutPuts = finding.Runbook == AlertCatalog.ProbeSlowWrites.Name || finding.Runbook == AlertCatalog.EndpointWriteStalled.Name;
-        return isAboutPuts ? SymptomKind.Slowness : SymptomKind.None;
     }
 
     /// <summary>A fault of the whole cluster affects the endpoints whose writes fail, or all endpoints if none does.</summary>

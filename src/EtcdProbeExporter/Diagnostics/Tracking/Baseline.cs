@@ -2,7 +2,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Changes;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>The members' metrics as they were when a problem began. A long problem would become usual in the later ones.</summary>
 /// <param name="Members">The metrics by endpoint.</param>

@@ -1,8 +1,9 @@
 using System.ComponentModel;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Diagnostics.Changes;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 [Description("The members' metrics that moved most in the first two minutes of a problem, compared with about a minute before it.")]
 internal sealed record ChangeSummary

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Changes;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>
 /// Compares the beginning of a problem with the time before it, and then keeps the result. A problem that returns keeps its baseline,

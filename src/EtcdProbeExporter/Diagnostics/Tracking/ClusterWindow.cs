@@ -1,9 +1,8 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Diagnostics.Changes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>About the last minute of a cluster, with the members side by side. The causes of degradation search it for evidence.</summary>
 internal sealed class ClusterWindow
@@ -22,7 +21,7 @@ internal sealed class ClusterWindow
         Findings = findings;
         Thresholds = memory.Thresholds;
         Timeout = memory.Timeout;
-        PreviousDiskStep = memory.Degradation.DiskStep;
+        PreviousSteps = memory.Degradation.Steps;
         _outages = outages;
         OutageChangedAt = outageChangedAt;
         Start = Instant.Max(outageChangedAt, now - timing.Window);
@@ -45,8 +44,8 @@ internal sealed class ClusterWindow
     /// <summary>The probe timeout.</summary>
     public TimeSpan Timeout { get; }
 
-    /// <inheritdoc cref="DegradationTracker.DiskStep"/>
-    public SlowDiskStep? PreviousDiskStep { get; }
+    /// <inheritdoc cref="DegradationTracker.Steps"/>
+    public IReadOnlyList<IWindowStep> PreviousSteps { get; }
 
     public Instant Start { get; }
 

@@ -1,8 +1,8 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>The result of searching a <see cref="ClusterWindow"/> for one cause: a finding, and how much it can explain.</summary>
 /// <param name="Finding">
@@ -12,12 +12,12 @@ namespace EtcdProbeExporter.Diagnostics.Degradation;
 internal sealed record DegradationEvidence(Finding Finding, TimeSpan Latency)
 {
     /// <summary>Whether the figures identify a resource. Otherwise, the finding only reports that requests are slow.</summary>
-    public bool HasKnownCause => Finding.Cause!.IsDegradation;
+    public bool HasKnownCause => Finding.IsDegradation;
 
-    public bool IsAboutDisk => Finding.Cause!.Target == RemediationTarget.Disk;
+    public bool IsAboutDisk => Finding.Cause?.Target == RemediationTarget.Disk;
 
     /// <summary>Identifies the degradation from one evaluation to the next.</summary>
-    public string Key => HasKnownCause ? Finding.Cause!.Name : "";
+    public string Key => Finding.Cause is { IsDegradation: true } cause ? cause.Name : "";
 
     /// <summary>The position of the search that found the evidence. A cause precedes those that it can produce.</summary>
     public int Position { get; init; }
@@ -34,13 +34,13 @@ internal sealed record DegradationEvidence(Finding Finding, TimeSpan Latency)
     /// <summary>The other alerts whose notes would only repeat the finding.</summary>
     public IReadOnlyList<Alert> CoveredAlerts { get; init; } = [];
 
-    /// <summary>The step for a slow disk, or null if the finding's own step applies.</summary>
-    public SlowDiskStep? DiskStep { get; init; }
+    /// <summary>The proposed step, or null if the finding's own step applies.</summary>
+    public IWindowStep? Step { get; init; }
 
     public bool Affects(string endpoint) => Finding.DegradedEndpoints.Contains(endpoint);
 
     /// <summary>Whether the other finding says nothing that this one does not.</summary>
     public bool Repeats(Finding other) => other.Cause is null
-        ? other.Endpoint is null && (other.Runbook == Finding.Runbook || CoveredAlerts.Any(alert => alert.Name == other.Runbook))
+        ? other.Endpoint is null && (other.Alert == Finding.Alert || CoveredAlerts.Contains(other.Alert))
         : other.Cause == Finding.Cause && other.Endpoint == Finding.Endpoint;
 }

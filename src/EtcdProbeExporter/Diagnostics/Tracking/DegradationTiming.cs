@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>The periods that the diagnosis of degradation uses. They follow the probe interval, because probes are the samples.</summary>
 internal readonly record struct DegradationTiming(TimeSpan Interval)

@@ -1,21 +1,21 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>
 /// Diagnoses degradation from about the last minute. The findings about the latest probes change with every tick while a resource cannot
 /// keep up. The tracker adds one finding for each independent problem, and marks the findings that it explains. It is immutable, and has
-/// four parts: <see cref="DegradationCauses"/> finds evidence, <see cref="RoutineFilter"/> admits it, <see cref="TrackedDegradation"/>
+/// four parts: the caller's search finds evidence, <see cref="RoutineFilter"/> admits it, <see cref="TrackedDegradation"/>
 /// keeps the finding stable, and <see cref="Attribution"/> finds the consequences.
 /// </summary>
 internal sealed record DegradationTracker
 {
     public static readonly DegradationTracker None = new();
 
-    /// <summary>The step that the latest evaluation gave for a slow disk, or null.</summary>
-    public SlowDiskStep? DiskStep => Reported.Select(attribution => attribution.Evidence.DiskStep).FirstOrDefault(step => step is not null);
+    /// <summary>The steps that the degradations of the latest evaluation proposed.</summary>
+    public IReadOnlyList<IWindowStep> Steps => [.. Reported.Select(attribution => attribution.Evidence.Step).OfType<IWindowStep>()];
 
     /// <summary>The degradations that the latest evaluation reported, and what they explain.</summary>
     private List<Attribution> Reported { get; init; } = [];
@@ -31,7 +31,8 @@ internal sealed record DegradationTracker
     private Instant OutageChangedAt { get; init; }
 
     /// <summary>Returns the next tracker, and the findings with the degradations and their consequences.</summary>
-    public (DegradationTracker Next, List<Finding> Findings) Update(ClusterState state, List<Finding> findings, DiagnosisMemory memory)
+    public (DegradationTracker Next, List<Finding> Findings) Update(
+        ClusterState state, List<Finding> findings, DiagnosisMemory memory, Func<ClusterWindow, IReadOnlyList<DegradationEvidence>> search)
     {
         var now = state.Probes.TakenAt;
         var timing = new DegradationTiming(memory.Interval);
@@ -43,7 +44,7 @@ internal sealed record DegradationTracker
         }
 
         var window = new ClusterWindow(state, findings, memory, outages, next.OutageChangedAt);
-        var allEvidence = DegradationCauses.FindEvidence(window);
+        var allEvidence = search(window);
         var (filter, evidence) = Filter.Apply(allEvidence, window, timing);
         var degradations = MergeWithRemembered(evidence, window, timing);
         return (next with { Filter = filter }).ReportIndependent(degradations, findings, window);
@@ -52,7 +53,7 @@ internal sealed record DegradationTracker
     /// <summary>Spares a cluster that is healthy, or only lacks a member, the cost of building a window.</summary>
     private bool MayBeDegraded(ClusterState state, List<Finding> findings, List<string?> outages, DegradationTiming timing)
     {
-        // A latency above an alert's threshold starts as a note that alerts if it lasts. For slow fsyncs, MemberMetricsFindings adds it.
+        // A latency above an alert's threshold starts as a note that alerts if it lasts.
         var hasPendingAlert = findings.Exists(finding => finding.AlertsIfLasting);
         var hasSymptom = findings.Exists(finding =>
             finding is { Cause.Symptom: not SymptomKind.None, Endpoint: not null } && !outages.Contains(finding.Endpoint));

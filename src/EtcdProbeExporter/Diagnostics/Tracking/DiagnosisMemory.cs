@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Diagnostics.Changes;
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>The immutable state that the diagnosis carries from one evaluation to the next.</summary>
 /// <param name="Interval">The probe interval.</param>
@@ -74,3 +72,11 @@ internal sealed record SuspectedMember(ulong MemberId, Cause Cause, Instant Sinc
 
 /// <summary>A disruptive step that was last shown at <paramref name="At"/>, with the hash comparison that was current then.</summary>
 internal sealed record AdvisedDisruption(ulong MemberId, Instant At, HashComparisonResult? Hashes);
+
+/// <summary>A member list with more than two voting members, and when it was last seen.</summary>
+internal sealed record LargerMembership(ulong? ClusterId, IReadOnlyList<ClusterMember> Members, Instant SeenAt)
+{
+    /// <summary>Returns null unless the cluster has more than two voting members.</summary>
+    public static LargerMembership? From(ClusterState state) =>
+        state.View is { Voters.Count: > 2, MemberList: { } members } view ? new(view.MainClusterId, members, state.Probes.TakenAt) : null;
+}

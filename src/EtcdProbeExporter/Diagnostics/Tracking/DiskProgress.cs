@@ -2,7 +2,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>Tells a member whose disk is very slow from one that has stopped writing, by the time since its last disk operation.</summary>
 /// <param name="Metrics">The member's metrics, or null if they cannot be read.</param>

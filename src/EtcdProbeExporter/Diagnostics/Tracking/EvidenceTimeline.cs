@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>
 /// When the evidence for one degradation was found. A degradation is <em>established</em> once there has been evidence for a while, and

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>Remembers since when each cause has been found in every evaluation. It is immutable.</summary>
 internal sealed class FindingAges(IReadOnlyDictionary<(string Cause, string? Endpoint), Instant> foundSince)

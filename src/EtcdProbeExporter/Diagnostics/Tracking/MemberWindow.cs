@@ -1,10 +1,11 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>One member's part of a <see cref="ClusterWindow"/>: its own measurements, and the probes through it that were slow.</summary>
 /// <param name="Name">The member's name, or its endpoint if the name is unknown.</param>

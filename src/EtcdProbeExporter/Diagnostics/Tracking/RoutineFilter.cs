@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>
 /// Suppresses evidence that a routine operation may have left, such as the slow commits of a compaction. Evidence passes once it affects

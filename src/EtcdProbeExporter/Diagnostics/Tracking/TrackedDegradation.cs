@@ -1,7 +1,8 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Diagnostics.Tracking;
 
 /// <summary>
 /// One cause, followed from one evaluation to the next. Evidence is often intermittent, and the suspect can differ between two samples.
@@ -45,7 +46,7 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Evidence
             Impact = impact,
             IsFault = impact != Impact.None && (Evidence.HasKnownCause || !Timeline.IsStale),
             Age = Timeline.Now - Timeline.Since,
-            StepTemplate = Evidence.DiskStep?.Format(window, finding.GrownWork) ?? finding.StepTemplate,
+            StepTemplate = Evidence.Step?.Format(window, finding.GrownWork) ?? finding.StepTemplate,
         };
     }
 

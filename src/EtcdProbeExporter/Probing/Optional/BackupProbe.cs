@@ -4,6 +4,7 @@ using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Common.Scheduling;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Monitoring;
 
 namespace EtcdProbeExporter.Probing.Optional;
 

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Monitoring;
 
 namespace EtcdProbeExporter.Probing.Optional;
 

@@ -6,6 +6,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Monitoring;
 
 namespace EtcdProbeExporter.Probing.Optional;
 

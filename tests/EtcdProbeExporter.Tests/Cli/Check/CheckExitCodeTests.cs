@@ -3,7 +3,10 @@ using EtcdProbeExporter.Cli.Check;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -21,9 +24,10 @@ public sealed class CheckExitCodeTests
     {
         Finding[] findings = worst switch
         {
-            "page" => [Finding.Create(ClusterCauses.QuorumLost, null, "x"), Finding.Create(EndpointCauses.Down, null, "x")],
+            "page" => [Finding.Create(ClusterCauses.QuorumLost, null, "x"), Finding.Create(ProcessCauses.Down, null, "x")],
             "ticket" =>
-                [Finding.Create(LatentCauses.CertificateExpiring, null, "x"), Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
+                [Finding.Create(CertificateFindings.CertificateExpiring, null, "x"),
+                    Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
             "note" => [Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
             _ => [],
         };

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common.Files;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Tests.Common.Files;
 

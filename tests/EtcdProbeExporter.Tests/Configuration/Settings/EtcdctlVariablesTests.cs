@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Tests.Configuration.Parsing;
+namespace EtcdProbeExporter.Tests.Configuration.Settings;
 
 /// <summary>Each etcdctl environment variable must have the same meaning, be rejected, or cause a warning that it has no effect.</summary>
 public sealed class EtcdctlVariablesTests

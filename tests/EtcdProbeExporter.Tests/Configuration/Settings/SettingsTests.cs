@@ -2,9 +2,9 @@ using System.Collections;
 using System.Reflection;
 using EtcdProbeExporter.Cli;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Configuration.Parsing;
 using EtcdProbeExporter.Configuration.Settings;
 using EtcdProbeExporter.Logging;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Tests.Cli;
 
 namespace EtcdProbeExporter.Tests.Configuration.Settings;

@@ -1,5 +1,6 @@
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Srv;
+using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Tests.Configuration.Srv;
 

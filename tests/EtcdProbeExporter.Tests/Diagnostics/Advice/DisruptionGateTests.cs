@@ -1,7 +1,12 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Etcd.Sampling;
@@ -15,7 +20,7 @@ using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Advice;
 
 /// <summary>Tests when the diagnosis advises stopping, restarting or replacing a member.</summary>
 public sealed class DisruptionGateTests
@@ -68,7 +73,8 @@ public sealed class DisruptionGateTests
 
         var diagnosis = DiagnosisSequence.Sustain(state);
 
-        diagnosis.Findings.Any(f => f.Step?.Action is RemediationAction.Start or RemediationAction.Stop).Should().Be(isAdvised);
+        diagnosis.Findings.Any(f => diagnosis.GetStep(f)?.Action is RemediationAction.Start or RemediationAction.Stop)
+            .Should().Be(isAdvised);
         string?[] leaders = [diagnosis.FirstStep!.Cause.Name, diagnosis.Findings[0].Cause?.Name, diagnosis.Problem!.Cause!.Name];
         leaders.Should().AllSatisfy(cause => (cause == "inconsistent").Should().Be(!isAdvised));
         (AlertDiagnosis.Create(diagnosis)!.Rank == 6).Should().Be(!isAdvised);
@@ -91,7 +97,7 @@ public sealed class DisruptionGateTests
         var diagnosis = DiagnosisSequence.Sustain(state);
 
         diagnosis.FirstStep!.Action.Should().Be(first);
-        diagnosis.Findings.Any(f => f.Step?.Action == RemediationAction.Start).Should().Be(first == RemediationAction.Start);
+        diagnosis.Findings.Any(f => diagnosis.GetStep(f)?.Action == RemediationAction.Start).Should().Be(first == RemediationAction.Start);
         (AlertDiagnosis.Create(diagnosis)!.Rank == 6).Should().Be(first != RemediationAction.Start);
     }
 
@@ -109,7 +115,7 @@ public sealed class DisruptionGateTests
     [Fact]
     public void Corrupt_alarm_with_matching_hashes_does_not_hold_back_the_start_of_a_member()
     {
-        Finding[] findings = [Finding.CreateFault(EndpointCauses.CorruptAlarmWithMatchingHashes, "m2:2379", "has an alarm")];
+        Finding[] findings = [Finding.CreateFault(CorruptionCauses.CorruptAlarmWithMatchingHashes, "m2:2379", "has an alarm")];
 
         DisruptionGate.Evaluate(DiagnosisMemory.None, CreateCluster(Member.Down, Member.Healthy, Member.Healthy), findings)
             .IsDataAtRisk.Should().BeFalse();
@@ -168,7 +174,7 @@ public sealed class DisruptionGateTests
         recorder.History.Start(TestIncidentRecorder.MoveEndpoints(moved), Thresholds.Default);
         recorder.Record(DiagnosisSequence.At(CreateCluster(Member.Down, Member.Healthy, Member.Healthy), 120));
 
-        (recorder.LatestReport!.Diagnosis.FirstStep!.Cause == EndpointCauses.DownAfterDiskStall).Should().Be(isRemembered);
+        (recorder.LatestReport!.Diagnosis.FirstStep!.Cause == ProcessCauses.DownAfterDiskStall).Should().Be(isRemembered);
     }
 
     [Fact]
@@ -180,7 +186,7 @@ public sealed class DisruptionGateTests
         var before = Diagnosis.Diagnose(hung with { Endpoints = [stalled, .. hung.Endpoints.Skip(1)] });
         var after = Diagnosis.Diagnose(CreateCluster(Member.Down, Member.Healthy, Member.Healthy), before.Memory);
 
-        (before.FirstStep!.Action, after.FirstStep!.Cause).Should().Be((RemediationAction.Investigate, EndpointCauses.DownAfterDiskStall));
+        (before.FirstStep!.Action, after.FirstStep!.Cause).Should().Be((RemediationAction.Investigate, ProcessCauses.DownAfterDiskStall));
     }
 
     [Fact]
@@ -222,7 +228,7 @@ public sealed class DisruptionGateTests
         var step = sequence.Run(hung with { Endpoints = [hung.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(9) }] }, 2)[^1]
             .FirstStep!;
 
-        (step.Action, step.Cause).Should().Be((RemediationAction.Investigate, EndpointCauses.DiskStalled));
+        (step.Action, step.Cause).Should().Be((RemediationAction.Investigate, StalledDiskCauses.DiskStalled));
         step.Text.Should().Contain("API server").And.NotContain("lost quorum");
         sequence.Run(down, 1)[0].FirstStep!.Target.Should().Be(RemediationTarget.Disk);
     }
@@ -245,9 +251,9 @@ public sealed class DisruptionGateTests
         var state = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
         var splitBrain = state with { SplitBrain = SplitBrainStatus.None with { State = SplitBrainState.Suspected } };
 
-        DiagnosisSequence.Sustain(WithExpiredPeerCertificates(state)).FindFault(state.Endpoints[0])!.StepText.Should()
+        DiagnosisSequence.Sustain(WithExpiredPeerCertificates(state)).FindFaultStepText(state.Endpoints[0]).Should()
             .Mention("Leave", "running", "expired certificate");
-        DiagnosisSequence.Sustain(splitBrain).FindFault(state.Endpoints[0])!.StepText.Should()
+        DiagnosisSequence.Sustain(splitBrain).FindFaultStepText(state.Endpoints[0]).Should()
             .Mention("Leave", "running", "split brain");
     }
 
@@ -325,7 +331,7 @@ public sealed class DisruptionGateTests
     public void Hold_continues_only_for_the_same_member_and_kind_of_evidence(ulong suspectedId, bool wasReplacement, bool isApproved)
     {
         var approved = new DiagnosisSequence().Run(CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), 10)[^1];
-        var cause = wasReplacement ? EndpointCauses.HashMismatchWithoutAlarm : EndpointCauses.DiskStalled;
+        var cause = wasReplacement ? CorruptionCauses.HashMismatchWithoutAlarm : StalledDiskCauses.DiskStalled;
         var suspects = approved.Memory.Suspects.SetItem("m1:2379", new SuspectedMember(suspectedId, cause, At(101)));
 
         var decision = DisruptionGate.Evaluate(approved.Memory with { Suspects = suspects }, approved.State, approved.Findings);
@@ -470,7 +476,7 @@ public sealed class DisruptionGateTests
 
     private static List<string> GetDisruptedEndpoints(Diagnosis diagnosis) =>
     [
-        .. diagnosis.Findings.Select(f => f.Step).Append(diagnosis.FirstStep).OfType<FirstStep>()
+        .. diagnosis.Findings.Select(f => diagnosis.GetStep(f)).Append(diagnosis.FirstStep).OfType<FirstStep>()
             .Where(step => step.Action is RemediationAction.Stop or RemediationAction.Restart or RemediationAction.Replace)
             .Select(step => step.Endpoint!).Distinct(),
     ];

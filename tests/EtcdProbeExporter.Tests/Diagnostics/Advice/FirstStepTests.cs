@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -9,7 +10,7 @@ using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Advice;
 
 /// <summary>Tests the first step that findings recommend.</summary>
 public sealed class FirstStepTests
@@ -17,11 +18,13 @@ public sealed class FirstStepTests
     [Fact]
     public void Stalled_disk_recommends_stopping_the_named_member()
     {
-        var finding = DiagnosisSequence.Sustain(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
+        var diagnosis = DiagnosisSequence.Sustain(TestClusters.HungLeader());
+        var finding = diagnosis.Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
 
-        finding.Step.Should().BeEquivalentTo(new { Action = RemediationAction.Stop, Target = RemediationTarget.Member, Member = "m1" });
-        finding.StepText.Should().Mention("member m1", "node m1", "WAL", "--etcd-servers", "API server");
-        finding.GetRunbookUrl(new Uri("http://e/")).Should()
+        diagnosis.GetStep(finding)
+            .Should().BeEquivalentTo(new { Action = RemediationAction.Stop, Target = RemediationTarget.Member, Member = "m1" });
+        diagnosis.GetStepText(finding).Should().Mention("member m1", "node m1", "WAL", "--etcd-servers", "API server");
+        new FindingDocument(finding, diagnosis, new Uri("http://e/")).RunbookUrl.Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }
 
@@ -31,10 +34,11 @@ public sealed class FirstStepTests
         var hung = TestClusters.HungLeader();
         var state = hung with { Probes = TestClusters.CreateSnapshot(hung.Probes.Endpoints, writable: false, FailureReason.Timeout) };
 
-        var findings = DiagnosisSequence.Sustain(state).Findings;
+        var diagnosis = DiagnosisSequence.Sustain(state);
+        var findings = diagnosis.Findings;
 
         findings[0].Runbook.Should().Be("EtcdClusterWritesFailing");
-        findings[0].Step.Should().BeEquivalentTo(new { Action = RemediationAction.Stop, Member = "m1", Node = "m1" });
+        diagnosis.GetStep(findings[0]).Should().BeEquivalentTo(new { Action = RemediationAction.Stop, Member = "m1", Node = "m1" });
     }
 
     [Fact]
@@ -43,7 +47,9 @@ public sealed class FirstStepTests
         var healthy = TestClusters.Healthy();
         var state = healthy with { Probes = TestClusters.CreateSnapshot(healthy.Probes.Endpoints, writable: false, FailureReason.Timeout) };
 
-        Diagnosis.Diagnose(state).Findings[0].Step!.Cause.Should().Be(ClusterCauses.WritesFailing);
+        var diagnosis = Diagnosis.Diagnose(state);
+
+        diagnosis.GetStep(diagnosis.Findings[0])!.Cause.Should().Be(ClusterCauses.WritesFailing);
     }
 
     [Fact]
@@ -89,11 +95,12 @@ public sealed class FirstStepTests
     [Fact]
     public void Only_actionable_findings_have_a_first_step()
     {
-        var findings = Diagnosis.Diagnose(TestClusters.HungLeader()).Findings.ToList();
+        var diagnosis = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var findings = diagnosis.Findings.ToList();
 
         findings.Should().HaveCountGreaterThan(2);
-        findings.Should().OnlyContain(f => (f.Level == Severity.Info) == (f.StepText.Length == 0));
-        findings.Should().OnlyContain(f => !f.StepText.Contains('{'));
+        findings.Should().OnlyContain(f => (f.Level == Severity.Info) == (diagnosis.GetStepText(f).Length == 0));
+        findings.Should().OnlyContain(f => !diagnosis.GetStepText(f).Contains('{'));
     }
 
     [Fact]

@@ -1,8 +1,13 @@
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Load;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Advice;
 
 /// <summary>Tests the ranking. In each test, the finding that must come first is passed last.</summary>
 public sealed class RankingTests
@@ -13,8 +18,8 @@ public sealed class RankingTests
     [Fact]
     public void Slowness_of_all_writes_precedes_that_of_one_member()
     {
-        var oneMember = CreateFault(DegradationCauses.CpuStarvation, Follower) with { Impact = Impact.SomeRequests };
-        var allWrites = CreateFault(DegradationCauses.CpuStarvation, OtherFollower) with { Impact = Impact.AllWrites };
+        var oneMember = CreateFault(CpuSearch.CpuStarvation, Follower) with { Impact = Impact.SomeRequests };
+        var allWrites = CreateFault(CpuSearch.CpuStarvation, OtherFollower) with { Impact = Impact.AllWrites };
 
         GetFirstEndpoint(oneMember, allWrites).Should().Be(OtherFollower);
     }
@@ -22,8 +27,8 @@ public sealed class RankingTests
     [Fact]
     public void Slow_resource_precedes_older_slowness_without_a_cause()
     {
-        var undetermined = CreateFault(EndpointCauses.Slow, Follower) with { Impact = Impact.SomeRequests, Age = TimeSpan.FromMinutes(1) };
-        var starved = CreateFault(DegradationCauses.CpuStarvation, OtherFollower) with { Impact = Impact.SomeRequests };
+        var undetermined = CreateFault(SlownessCauses.Slow, Follower) with { Impact = Impact.SomeRequests, Age = TimeSpan.FromMinutes(1) };
+        var starved = CreateFault(CpuSearch.CpuStarvation, OtherFollower) with { Impact = Impact.SomeRequests };
 
         GetFirstEndpoint(undetermined, starved).Should().Be(OtherFollower);
     }
@@ -31,8 +36,8 @@ public sealed class RankingTests
     [Fact]
     public void Older_problem_precedes_a_newer_one()
     {
-        var newer = CreateFault(EndpointCauses.Down, Follower);
-        var older = CreateFault(EndpointCauses.Down, OtherFollower) with { Age = TimeSpan.FromMinutes(1) };
+        var newer = CreateFault(ProcessCauses.Down, Follower);
+        var older = CreateFault(ProcessCauses.Down, OtherFollower) with { Age = TimeSpan.FromMinutes(1) };
 
         GetFirstEndpoint(newer, older).Should().Be(OtherFollower);
     }
@@ -43,13 +48,13 @@ public sealed class RankingTests
         var leader = TestClusters.Healthy().View.Leader!.Endpoint;
         leader.Should().NotBe(Follower);
 
-        GetFirstEndpoint(CreateFault(EndpointCauses.BackendStalled, Follower), CreateFault(EndpointCauses.BackendStalled, leader))
+        GetFirstEndpoint(CreateFault(StallCauses.BackendStalled, Follower), CreateFault(StallCauses.BackendStalled, leader))
             .Should().Be(leader);
     }
 
     [Fact]
     public void Stalled_member_precedes_a_follower_that_is_down() =>
-        GetFirstEndpoint(CreateFault(EndpointCauses.Down, Follower), CreateFault(EndpointCauses.WritesStalled, OtherFollower))
+        GetFirstEndpoint(CreateFault(ProcessCauses.Down, Follower), CreateFault(StallCauses.WritesStalled, OtherFollower))
             .Should().Be(OtherFollower);
 
     [Fact]
@@ -57,24 +62,27 @@ public sealed class RankingTests
     {
         var leader = TestClusters.Healthy().View.Leader!.Endpoint;
 
-        GetFirstEndpoint(CreateFault(EndpointCauses.WritesStalled, Follower), CreateFault(EndpointCauses.Down, leader)).Should().Be(leader);
+        GetFirstEndpoint(CreateFault(StallCauses.WritesStalled, Follower), CreateFault(ProcessCauses.Down, leader)).Should().Be(leader);
     }
 
     [Fact]
     public void Member_that_is_down_precedes_a_critical_fault_that_resolves_itself() =>
-        GetFirstEndpoint(CreateFault(EndpointCauses.Rejoining, Follower), CreateFault(EndpointCauses.Down, OtherFollower))
+        GetFirstEndpoint(CreateFault(LeaderCauses.Rejoining, Follower), CreateFault(ProcessCauses.Down, OtherFollower))
             .Should().Be(OtherFollower);
 
     [Fact]
     public void Past_consistency_violation_precedes_a_critical_fault()
     {
-        var violation = CreateFault(ClusterCauses.ConsistencyViolated, OtherFollower) with { IsFault = false };
+        var violation = CreateFault(ConsistencyFindings.ConsistencyViolated, OtherFollower) with { IsFault = false };
 
-        GetFirstEndpoint(CreateFault(EndpointCauses.BackendStalled, Follower), violation).Should().Be(OtherFollower);
+        GetFirstEndpoint(CreateFault(StallCauses.BackendStalled, Follower), violation).Should().Be(OtherFollower);
     }
 
-    private static Finding CreateFault(Cause cause, string endpoint) =>
-        Finding.CreateFault(cause, endpoint, cause.PresentTense) with { Step = new FirstStep(cause, cause.StepTemplate) };
+    private static Finding CreateFault(Cause cause, string endpoint) => Finding.CreateFault(cause, endpoint, cause.PresentTense);
 
-    private static string? GetFirstEndpoint(params Finding[] findings) => Ranking.Rank(findings, TestClusters.Healthy())[0].Endpoint;
+    private static string? GetFirstEndpoint(params Finding[] findings)
+    {
+        var steps = findings.ToDictionary(finding => finding, finding => new FirstStep(finding.Cause!, finding.Cause!.StepTemplate));
+        return Ranking.Rank(findings, steps, TestClusters.Healthy())[0].Endpoint;
+    }
 }

@@ -1,13 +1,14 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Checks.Load;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Reports;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics.Advice;
 
 /// <summary>Tests where a slow disk ranks among other problems. m1 is the leader.</summary>
 public sealed class SlowDiskRankingTests
@@ -27,7 +28,7 @@ public sealed class SlowDiskRankingTests
 
         diagnoses.Should().AllSatisfy(diagnosis =>
         {
-            diagnosis.Findings.Should().Contain(finding => finding.Cause == DegradationCauses.CpuStarvation);
+            diagnosis.Findings.Should().Contain(finding => finding.Cause == CpuSearch.CpuStarvation);
             diagnosis.FirstStep!.Member.Should().Be("m2");
         });
         _cluster.Incident!.Cause.Cause.Should().Be("slow_disk");
@@ -52,7 +53,7 @@ public sealed class SlowDiskRankingTests
     {
         RollBack();
 
-        _cluster.Run(30, SlowDisk, new(2), Down)[^1].Findings.Single(finding => finding.Cause == EndpointCauses.Down).StepText
+        _cluster.Run(30, SlowDisk, new(2), Down)[^1].GetSingleStep(finding => finding.Cause == ProcessCauses.Down).Text
             .Should().Contain("only if it was restored");
     }
 

@@ -4,11 +4,10 @@ using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Recorder.Diagnoses;
-using EtcdProbeExporter.Tests.Diagnostics.Causes;
 using EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Advice;
 
 /// <summary>Crosses every alert with every situation. The words of each step are the oracle, so a wrong declaration fails too.</summary>
 public sealed class StepSafetyTests

@@ -1,12 +1,11 @@
 using System.Text;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
-using EtcdProbeExporter.Tests.Diagnostics.Degradation;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Model;
 
 /// <summary>Tests that the diagnosis and its views follow the rule settings.</summary>
 public sealed class ThresholdsTests

@@ -111,7 +111,7 @@ internal static class FaultRows
 
     private static Expectation NamesMetricsUrl => Always(
         "the step, the alert's label and the report say how to enable the metrics",
-        e => new[] { e.Diagnosis.FindFault(e.Report.State.Endpoints[2])?.StepText, e.Report.Incident?.Cause.Text }
+        e => new[] { e.Diagnosis.FindFaultStepText(e.Report.State.Endpoints[2]), e.Report.Incident?.Cause.Text }
             .Append(e.Diagnosis.FirstStep?.Text)
             .All(text => text?.Contains("metrics_url", StringComparison.Ordinal) == true),
         from: 20);

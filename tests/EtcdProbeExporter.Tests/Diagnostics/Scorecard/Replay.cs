@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Recorder.Diagnoses;
 using EtcdProbeExporter.Reports;

@@ -1,11 +1,11 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics.Tracking;
 
 /// <summary>Tests that the diagnosis of a degradation stays the same while it lasts, and that it hides no outage.</summary>
 public sealed class DegradationStabilityTests
@@ -210,7 +210,8 @@ public sealed class DegradationStabilityTests
     public void Slow_disk_leads_to_a_stop_only_when_its_fsyncs_no_longer_complete(int secondsSinceFsync, string cause, string action)
     {
         var stalled = VerySlowDisk with { Stall = StallLocation.Disk };
-        _cluster.Run(60, Healthy, stalled, Healthy).Should().NotContain(d => d.Findings.Any(f => f.Step!.Action == RemediationAction.Stop));
+        _cluster.Run(60, Healthy, stalled, Healthy)
+            .Should().NotContain(d => d.Findings.Any(f => d.GetStep(f)!.Action == RemediationAction.Stop));
 
         var metrics = stalled.Metrics with { TimeSinceFsync = Seconds(secondsSinceFsync) };
         var step = _cluster.Run(5, Healthy, stalled with { Metrics = metrics }, Healthy)[0].FirstStep!;

@@ -1,12 +1,14 @@
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics.Tracking;
 
 /// <summary>Tests when degradations are separate findings, and when one is an incident. m1 is the leader.</summary>
 public sealed class IndependentProblemTests
@@ -119,9 +121,9 @@ public sealed class IndependentProblemTests
     {
         var diagnosis = _cluster.Run(30, Healthy, new(0.3) { Metrics = WithFsyncs(0.04) }, Healthy)[^1];
         var outage = Finding.CreateFault(ClusterCauses.WritesFailing, null, "writes fail");
-        outage = outage with { Step = FirstStep.FromFinding(outage, diagnosis.State) };
+        Finding[] findings = [.. diagnosis.Findings, outage];
 
-        Ranking.Rank([.. diagnosis.Findings, outage], diagnosis.State)[0].Should().Be(outage);
+        Ranking.Rank(findings, StepAdvisor.AdviseAll(findings, diagnosis.State), diagnosis.State)[0].Should().Be(outage);
     }
 
     [Fact]

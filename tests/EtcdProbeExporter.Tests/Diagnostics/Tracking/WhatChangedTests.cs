@@ -8,9 +8,9 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.StatusPage;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics.Tracking;
 
 /// <summary>Tests the comparison of a problem with the time before it.</summary>
 public sealed class WhatChangedTests

@@ -1,6 +1,8 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Model;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Consensus;
 
 /// <summary>The causes that apply to a whole cluster. Most of them are consequences of member failures.</summary>
 internal static class ClusterCauses
@@ -44,26 +46,6 @@ internal static class ClusterCauses
         Symptom = SymptomKind.Failure,
     };
 
-    // How the views and incidents present the failed probes of an UnseenCluster.
-    public static readonly Cause Unseen = new(WritesFailing.Name, AlertCatalog.EndpointDown, RemediationAction.Investigate)
-    {
-        PresentTense = "cannot be reached through the only known endpoint",
-        PastTense = "could not be reached through the only known endpoint",
-        Specificity = Specificity.Consequence,
-        Symptom = SymptomKind.Failure,
-    };
-
-    public static readonly Cause ExporterMisconfigured =
-        new("exporter_misconfigured", AlertCatalog.ExporterMisconfigured, RemediationAction.Investigate)
-        {
-            RequiredEvidence = "Every failure is due to the exporter's user, certificates, scheme or port, and etcd shows no fault.",
-            PresentTense = "is not fully monitored because of the exporter's own user or configuration",
-            PastTense = "was not fully monitored because of the exporter's own user or configuration",
-            Specificity = Specificity.Consequence,
-            Symptom = SymptomKind.Failure,
-            Kind = CauseKind.ExporterSide,
-        };
-
     public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Investigate)
     {
         PresentTense = "cannot tolerate another member failure",
@@ -90,45 +72,7 @@ internal static class ClusterCauses
             Symptom = SymptomKind.Failure,
         };
 
-    public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Investigate)
-    {
-        PresentTense = "has a split brain",
-        PastTense = "had a split brain",
-        Kind = CauseKind.Data,
-    };
-
-    public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
-    {
-        PresentTense = "shows signs of a split brain",
-        PastTense = "showed signs of a split brain",
-        Symptom = SymptomKind.Failure,
-    };
-
-    public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Investigate)
-    {
-        PresentTense = "violated a consistency guarantee",
-        PastTense = "violated a consistency guarantee",
-        Kind = CauseKind.Data,
-    };
-
-    // The kind is not Data, because the members agree. A restore must go on with starting the remaining members.
-    public static readonly Cause RolledBack = new("rolled_back", AlertCatalog.DataRolledBack, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "The whole cluster restarted at a lower revision, and kept its ID.",
-        PresentTense = "went back to an earlier revision",
-        PastTense = "went back to an earlier revision",
-    };
-
-    /// <summary>
-    /// All cluster causes. The order is not a priority, except that <see cref="Cause.FromRecordedFault"/> uses the first cause with a given
-    /// alert for a fault that was recorded without a cause. The list must follow the fields, which are initialized in declaration order.
-    /// </summary>
-    public static IReadOnlyList<Cause> All { get; } =
-    [
-        QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
-        SplitBrainSuspected, ConsistencyViolated, RolledBack, ExporterMisconfigured, Unseen,
-    ];
-
     /// <summary>Returns whether one observation proves the cause, however brief it was.</summary>
-    public static bool IsConclusive(Cause? cause) => cause == SplitBrain || cause == ConsistencyViolated;
+    public static bool IsConclusive(Cause? cause) =>
+        cause == SplitBrainFindings.SplitBrain || cause == ConsistencyFindings.ConsistencyViolated;
 }

@@ -1,10 +1,14 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.WindowFindings;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Consensus;
 
-// Elections that repeat although no member lacks CPU or has a slow disk.
-internal static partial class DegradationCauses
+/// <summary>Elections that repeat although no member lacks CPU or has a slow disk.</summary>
+internal static class ElectionSearch
 {
     private const int MinElections = 3;
 
@@ -22,7 +26,7 @@ internal static partial class DegradationCauses
     /// The exporter sees elections sooner, and the members count them all. A restart resets a member's counter, so the median stays low
     /// during a rolling restart.
     /// </summary>
-    private static IEnumerable<DegradationEvidence> FindRepeatedElections(ClusterWindow window)
+    public static IEnumerable<DegradationEvidence> FindRepeatedElections(ClusterWindow window)
     {
         var state = window.State;
         var members = window.Members;
@@ -49,9 +53,10 @@ internal static partial class DegradationCauses
                 + (roundTrip is null ? "" : $", with a peer round-trip time of up to {Format(roundTrip)}"));
 
         // Without pre-vote, a member whose link keeps failing forces an election each time that it returns.
-        if (FindOnlySlowPeer(FindSlowLinks(window), window) is { HasSlowLocalRequests: false } suspect && !MayWaitForCpu(suspect, window))
+        var suspect = PeerNetworkSearch.FindOnlySlowPeer(PeerNetworkSearch.FindSlowLinks(window), window);
+        if (suspect is { HasSlowLocalRequests: false } && !CpuEvidence.MayWaitForCpu(suspect, window))
         {
-            var node = FirstStep.GetNodeName(suspect.Endpoint.Probes, state.View);
+            var node = DisplayFormat.GetNodeName(suspect.Endpoint.Probes, state.View);
             finding = finding with
             {
                 Summary = $"{finding.Summary} on the links of {suspect.Name}",

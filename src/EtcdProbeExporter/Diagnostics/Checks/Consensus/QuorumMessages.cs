@@ -1,10 +1,10 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Consensus;
 
 /// <summary>Describes the quorum: how many members participate, how many are required, and which ones to bring back.</summary>
 internal static class QuorumMessages
@@ -12,13 +12,13 @@ internal static class QuorumMessages
     /// <summary>
     /// Describes a lost quorum: <c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.
     /// </summary>
-    public static string DescribeQuorumLoss(ClusterState state)
+    public static string DescribeQuorumLoss(ClusterState state, Func<CauseContext, Cause?> findCause)
     {
         var view = state.View;
         var voters = view.Voters!;
         var responding = view.RespondingVoterCount;
         var quorum = view.QuorumSize;
-        var anyMissing = string.Join(" or ", DescribeMissingVoters(state));
+        var anyMissing = string.Join(" or ", DescribeMissingVoters(state, findCause));
         if (voters.Count == 1)
         {
             return $"the only voting member is unavailable. {(responding == 1 ? "Check" : "Bring back")} {anyMissing}";
@@ -39,7 +39,7 @@ internal static class QuorumMessages
             return $"{count}. Check {anyMissing}";
         }
 
-        var absent = Describe(GetMissingVoters(state).Where(v => !v.IsWaitingForQuorum), state);
+        var absent = Describe(GetMissingVoters(state).Where(v => !v.IsWaitingForQuorum), state, findCause);
         var choice = needed == 1 ? string.Join(" or ", absent) : $"{needed} of {string.Join(", ", absent)}";
         var running = waiting.Count > 0 ? $". Already started: {string.Join(", ", waiting)}" : "";
         return $"{count}{running}. Bring back {choice}";
@@ -86,7 +86,7 @@ internal static class QuorumMessages
     /// Returns a fault if one more member failure would stop all writes. Clusters with one or two voting members are excluded, because they
     /// tolerate no failure by design. So is a cluster that lacks only a member that was just added, which has its own finding.
     /// </summary>
-    public static IEnumerable<Finding> CheckFailureTolerance(ClusterState state)
+    public static IEnumerable<Finding> CheckFailureTolerance(ClusterState state, Func<CauseContext, Cause?> findCause)
     {
         var unavailable = state.View.Voters?.Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader)) ?? [];
         if (state.IsMembershipChanging && unavailable.All(v => v.Member.NeverStarted))
@@ -97,7 +97,7 @@ internal static class QuorumMessages
         if (state.View is { FailureTolerance: 0, Voters: { Count: > 2 } voters, QuorumSize: { } quorum } view)
         {
             var participants = voters.Count(v => v.ParticipatesInQuorum(view.HasEffectiveLeader));
-            var missing = DescribeMissingVoters(state).ToList();
+            var missing = DescribeMissingVoters(state, findCause).ToList();
             if (participants < quorum)
             {
                 yield return CreateFaultWithoutVisibleQuorum(state, DisplayFormat.JoinNames(missing));
@@ -135,13 +135,15 @@ internal static class QuorumMessages
     private static IEnumerable<Voter> GetMissingVoters(ClusterState state) =>
         state.View.Voters!.Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader));
 
-    private static IEnumerable<string> DescribeMissingVoters(ClusterState state) => Describe(GetMissingVoters(state), state);
+    private static IEnumerable<string> DescribeMissingVoters(ClusterState state, Func<CauseContext, Cause?> findCause) =>
+        Describe(GetMissingVoters(state), state, findCause);
 
-    private static IEnumerable<string> Describe(IEnumerable<Voter> voters, ClusterState state) => voters
+    private static IEnumerable<string> Describe(
+        IEnumerable<Voter> voters, ClusterState state, Func<CauseContext, Cause?> findCause) => voters
         .OrderBy(v => v.DisplayName, StringComparer.Ordinal) // The member list is ordered by ID.
-        .Select(v => $"{v.DisplayName} ({DescribeAbsence(v, state)})");
+        .Select(v => $"{v.DisplayName} ({DescribeAbsence(v, state, findCause)})");
 
-    private static string DescribeAbsence(Voter voter, ClusterState state) =>
+    private static string DescribeAbsence(Voter voter, ClusterState state, Func<CauseContext, Cause?> findCause) =>
         voter.Endpoint is not { } endpoint ? "never started"
-        : EndpointCauses.Find(new(endpoint, state, DiagnosisMemory.None, []))?.ShortText ?? endpoint.Traits.DisplayName;
+        : findCause(new(endpoint, state))?.ShortText ?? endpoint.Traits.DisplayName;
 }

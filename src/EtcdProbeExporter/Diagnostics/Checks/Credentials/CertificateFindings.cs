@@ -1,28 +1,56 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Credentials;
 
 /// <summary>
 /// Reports certificates that expire soon, using the alerts' thresholds for the remaining time and the remaining fraction of the lifetime.
 /// </summary>
 internal static class CertificateFindings
 {
+    public static readonly Cause CertificateExpiring =
+        new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate)
+        {
+            RequiredEvidence = "The member's server certificate or its CA expires soon, or has expired.",
+        };
+
+    public static readonly Cause PeerCertificateExpiring =
+        new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate)
+        {
+            RequiredEvidence = "The member's peer certificate or its CA expires soon, or has expired.",
+        };
+
+    public static readonly Cause ClientCertificateExpiring =
+        new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate)
+        {
+            RequiredEvidence = "The exporter's client certificate expires soon, or has expired.",
+        };
+
+    public static readonly Cause CredentialsUnusable =
+        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Reconfigure, RemediationTarget.Credentials)
+        {
+            RequiredEvidence = "The exporter's credential files have changed and cannot be loaded.",
+        };
+
     public static IEnumerable<Finding> Evaluate(EndpointSnapshot probes, ClusterState state, Thresholds thresholds) =>
         probes is { ServerCertificate: null, PeerPortCertificate: null, ClientCertificate: null }
             ? []
             : GetCertificates(probes, DisplayFormat.FormatEndpoint(probes, state.View))
                 .SelectMany(certificate => CheckExpiry(certificate, probes.Address.Label, state.Probes.TakenAtUtc, thresholds));
 
+    // This is not a fault yet. The previously loaded credentials work until etcd stops accepting them.
+    public static IEnumerable<Finding> CheckCredentials(ClusterState state) => state.CredentialErrors.Select(error => Finding.Create(
+        CredentialsUnusable, null, "the credential files are unusable, so the previously loaded credentials remain in use", error));
+
     private static IEnumerable<(Cause Cause, string Description, DateTimeOffset? NotBefore, DateTimeOffset NotAfter)> GetCertificates(
         EndpointSnapshot probes, string endpointName)
     {
         foreach (var (cause, description, certificate) in new[]
         {
-            (LatentCauses.CertificateExpiring, $"the certificate of {endpointName}", probes.ServerCertificate),
-            (LatentCauses.PeerCertificateExpiring, $"the peer certificate of {endpointName}", probes.PeerPortCertificate),
+            (CertificateExpiring, $"the certificate of {endpointName}", probes.ServerCertificate),
+            (PeerCertificateExpiring, $"the peer certificate of {endpointName}", probes.PeerPortCertificate),
         })
         {
             if (certificate is null)
@@ -41,7 +69,7 @@ internal static class CertificateFindings
 
         if (probes.ClientCertificate is { } clientCertificate)
         {
-            yield return (LatentCauses.ClientCertificateExpiring, $"the exporter's client certificate for {endpointName}",
+            yield return (ClientCertificateExpiring, $"the exporter's client certificate for {endpointName}",
                 clientCertificate.NotBefore, clientCertificate.NotAfter);
         }
     }
@@ -57,10 +85,8 @@ internal static class CertificateFindings
             certificate.Cause.Name, IsCa: certificate.NotBefore is null, certificate.NotAfter, HasExpired: remaining <= TimeSpan.Zero);
         if (HasReached("EtcdCertificateExpiring.page"))
         {
-            yield return Finding.Create(certificate.Cause with { Alert = AlertCatalog.CertificateExpiringPage }, endpoint, text) with
-            {
-                Expiry = expiry,
-            };
+            var page = AlertCatalog.CertificateExpiringPage;
+            yield return Finding.Create(certificate.Cause, endpoint, text) with { Alert = page, Level = page.Severity, Expiry = expiry };
         }
         else if (HasReached("EtcdCertificateExpiring.ticket"))
         {

@@ -1,12 +1,14 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Credentials;
 
-// Causes for certificate and authentication failures.
-internal static partial class EndpointCauses
+/// <summary>Causes for certificate and authentication failures.</summary>
+internal static class CredentialCauses
 {
     public static readonly Cause NoClientCertificate =
         new("no_client_certificate", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Credentials)

@@ -1,10 +1,10 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Configuration.Parsing;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Runbooks;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Credentials;
 
 /// <summary>Describes the permission that a denied probe lacks, and the etcdctl command that grants it.</summary>
 internal static class PermissionGrant
@@ -40,7 +40,7 @@ internal static class PermissionGrant
     // A value that is unknown or unprintable becomes a variable, so that the command fails until the operator sets it.
     private static string FormatArgument(string? value, string variable)
     {
-        if (value is null || RunbookSubstitutions.ShellQuote(value) is not { } quoted)
+        if (value is null || Shell.Quote(value) is not { } quoted)
         {
             return $"-- \"${{{variable}:?}}\"";
         }

@@ -1,10 +1,11 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Data;
 
 /// <summary>
 /// Reports a cluster that restarted with another raft log. The exporter cannot tell a deliberate restore from a lost volume, so the text
@@ -19,6 +20,15 @@ internal static class RestoreFinding
     /// <summary>How long a planned move is assumed to take, from the snapshot until the members stop.</summary>
     private static readonly TimeSpan PlannedMoveDuration = TimeSpan.FromMinutes(10);
 
+    // The kind is not Data, because the members agree. A restore must go on with starting the remaining members.
+    public static readonly Cause RolledBack = new("rolled_back", AlertCatalog.DataRolledBack, RemediationAction.Investigate)
+    {
+        RequiredEvidence = "The whole cluster restarted at a lower revision, and kept its ID.",
+        PresentTense = "went back to an earlier revision",
+        PastTense = "went back to an earlier revision",
+        Kind = CauseKind.Rollback,
+    };
+
     /// <summary>Returns a critical finding for a rollback. Otherwise, it returns a note that explains the new term and revision.</summary>
     public static Finding Create(RecordedRestore recorded, ClusterState state, TimeSpan probeInterval)
     {
@@ -30,7 +40,7 @@ internal static class RestoreFinding
         }
 
         var headline = $"The cluster's revision went back from {restore.RevisionBefore} to {restore.RevisionAfter}";
-        return Finding.Create(ClusterCauses.RolledBack, null, $"{headline} at {time}") with
+        return Finding.Create(RolledBack, null, $"{headline} at {time}") with
         {
             Headline = headline,
             StepTemplate = CanProbesExplain(restore, state, probeInterval) ? ProbeWritesStep : null,
@@ -39,6 +49,23 @@ internal static class RestoreFinding
 
     public static string DescribeEvent(SnapshotRestore restore) =>
         restore.IsRollback ? $"the cluster's revision went back: {restore}" : $"the cluster restarted with a new raft log: {restore}";
+
+    public static IEnumerable<Finding> Evaluate(ClusterState state, TimeSpan probeInterval) =>
+        state.Restores.Where(r => state.TakenAt - r.At < ConsistencyFindings.ReportingDuration)
+            .Select(r => Create(r, state, probeInterval));
+
+    /// <summary>Whether the cluster lost members when it was emptied or restored, as when kubeadm's first member starts empty.</summary>
+    public static bool HasShrunkWithRestore(ClusterState state, LargerMembership? earlier)
+    {
+        if (earlier is null || state.Restores is not [.., var restore] || state.View.Voters is not { Count: <= 2 })
+        {
+            return false;
+        }
+
+        // The new member list can arrive after the responses that show the restore.
+        var shrunkAt = state.TakenAt - (state.Probes.TakenAt - earlier.SeenAt);
+        return shrunkAt < restore.At + ClusterState.MembershipChangeDuration;
+    }
 
     private static bool CanProbesExplain(SnapshotRestore rollback, ClusterState state, TimeSpan probeInterval)
     {

@@ -1,7 +1,8 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
 /// <summary>
 /// Reports a problem with the disk on the exporter's node. The finding is only a note, because it is evidence for the members' own

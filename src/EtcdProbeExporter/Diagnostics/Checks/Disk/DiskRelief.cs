@@ -1,15 +1,17 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Sampling;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
-// Decides from a WriteEstimate whether moving the leadership or the clients would help.
-internal static partial class DegradationCauses
+/// <summary>Decides from a WriteEstimate whether moving the leadership or the clients would help.</summary>
+internal static class DiskRelief
 {
     /// <summary>A transfer is advised if it makes commits this many times as fast. Disks that differ less are slow together.</summary>
-    private const double ReliefFactor = 3;
+    public const double ReliefFactor = 3;
 
     /// <summary>The same for moving clients. They gain less, because they wait for the commit wherever they are.</summary>
     private const double ClientReliefFactor = 1.5;
@@ -20,11 +22,11 @@ internal static partial class DegradationCauses
     private delegate TimeSpan? DiskStatistic(DiskOperation operation, MemberMetricsSummary metrics);
 
     /// <summary>Returns the step, or null if the figures are missing and the cause's own, conditional step applies.</summary>
-    private static SlowDiskStep? CreateDiskStep(MemberWindow suspect, ClusterWindow window)
+    public static SlowDiskStep? CreateDiskStep(MemberWindow suspect, ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
         var metrics = suspect.Metrics;
-        var previous = window.PreviousDiskStep;
+        var previous = SlowDiskStep.FindPrevious(window);
         if (fsync.GetSeverity(metrics) == Severity.Warning && !fsync.IsSlowOnAverage(metrics) && !metrics.HasLongFsync)
         {
             // The mean also drops between the bursts of a disk that is known to be slow.
@@ -67,9 +69,9 @@ internal static partial class DegradationCauses
         var fsync = window.Thresholds.WalFsync;
         DiskStatistic usualLatency = (operation, metrics) => operation.GetUsual(metrics);
         var usual = WriteEstimate.Create(window, member => MeasureDisk(member, usualLatency, window));
-        var advised = window.FindMember(window.PreviousDiskStep?.Successor);
+        var advised = window.FindMember(SlowDiskStep.FindPrevious(window)?.Successor);
         var helpful = estimate.Disks.Keys
-            .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !WaitsForCpu(voter, window))
+            .Where(voter => SlowDiskStep.CanTakeOver(voter, window) && !CpuEvidence.WaitsForCpu(voter, window))
             .Where(voter => !voter.Metrics.HasLongFsync || leader.Metrics.HasLongFsync) // A leader's stall causes an election.
             .Where(voter => !fsync.HasFrequentStalls(voter.Metrics) || !StallsLonger(voter, leader, fsync))
             .Where(voter => CommitsFaster(voter, estimate) || CommitsFasterBetweenStalls(voter))
@@ -115,7 +117,7 @@ internal static partial class DegradationCauses
         // One stall is a reason to prefer another destination, but not to stay on a slow disk.
         bool IsWorthMoving(MemberWindow to, MemberWindow from)
         {
-            var wasAdvised = window.PreviousDiskStep?.MembersToLeave.Contains(from.Name) == true;
+            var wasAdvised = SlowDiskStep.FindPrevious(window)?.MembersToLeave.Contains(from.Name) == true;
             var keepsAddingStalls = fsync.HasFrequentStalls(to.Metrics) && AddsStalls(to, from);
             return !keepsAddingStalls && Exceeds(times[from], times[to], ClientReliefFactor, wasAdvised);
         }
@@ -163,7 +165,7 @@ internal static partial class DegradationCauses
         }
 
         // A commit makes two fsyncs. On a busy member, it also waits for the requests that use the backend, such as large lists.
-        var isBusy = FindGrowth(member, window).Exists(change => change.Signal == Signals.Cpu);
+        var isBusy = ClientWork.FindGrowth(member, window).Exists(change => change.Signal == Signals.Cpu);
         var backendFsync = isBusy ? null : statistic(window.Thresholds.BackendCommit, member.Metrics) / 2;
         return new WriteEstimate.Disk(walFsync, walFsync.AtLeast(backendFsync ?? TimeSpan.Zero));
     }
@@ -177,6 +179,6 @@ internal static partial class DegradationCauses
         // A member with enough CPU can also need tens of milliseconds to render its metrics.
         var slowResponse = response >= LatencyLimits.StarvedResponse ? response : null;
         var cpuDelay = new[] { slowResponse, metrics.MeanGcPause }.Max() ?? TimeSpan.Zero;
-        return !Exceeds(diskDelay, cpuDelay, ReliefFactor, window.PreviousDiskStep?.Leader == leader.Label);
+        return !Exceeds(diskDelay, cpuDelay, ReliefFactor, SlowDiskStep.FindPrevious(window)?.Leader == leader.Label);
     }
 }

@@ -1,10 +1,11 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Diagnostics.DisplayFormat;
+using static EtcdProbeExporter.Diagnostics.Model.DisplayFormat;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
 /// <summary>Notes the long fsyncs and commits that the disk alerts count. The p99 of a busy member does not show them.</summary>
 internal static class DiskStallFindings

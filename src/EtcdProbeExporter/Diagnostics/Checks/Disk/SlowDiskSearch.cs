@@ -1,14 +1,18 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Checks.Latency;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Diagnostics.DisplayFormat;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.WindowFindings;
+using static EtcdProbeExporter.Diagnostics.Model.DisplayFormat;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
-// Finds a disk that completes its writes, but slowly. Attribution decides which other findings are its consequences.
-internal static partial class DegradationCauses
+/// <summary>Finds a disk that completes its writes, but slowly. Attribution decides which other findings are its consequences.</summary>
+internal static class SlowDiskSearch
 {
     public static readonly Cause SlowFsyncs =
         new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.ReduceLoad, RemediationTarget.Disk)
@@ -32,11 +36,11 @@ internal static partial class DegradationCauses
         Target = RemediationTarget.None,
     };
 
-    private static IEnumerable<DegradationEvidence> FindSlowFsyncs(ClusterWindow window) =>
+    public static IEnumerable<DegradationEvidence> FindSlowFsyncs(ClusterWindow window) =>
         FindSlowDisks(window, SlowFsyncs, window.Thresholds.WalFsync, _ => true);
 
     // A commit also does work in memory, so it points to the disk only if fsyncs are slow too, or if it takes far too long for such work.
-    private static IEnumerable<DegradationEvidence> FindSlowCommits(ClusterWindow window) => FindSlowDisks(
+    public static IEnumerable<DegradationEvidence> FindSlowCommits(ClusterWindow window) => FindSlowDisks(
         window,
         SlowCommits,
         window.Thresholds.BackendCommit,
@@ -47,7 +51,7 @@ internal static partial class DegradationCauses
     /// Finds disks that are fast, except for an occasional fsync of seconds. A process that pauses also reports those, but then its local
     /// reads are slow too.
     /// </summary>
-    private static IEnumerable<DegradationEvidence> FindRareLongFsyncs(ClusterWindow window)
+    public static IEnumerable<DegradationEvidence> FindRareLongFsyncs(ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
         var stalling = window.Members.Where(member => (member.Metrics.HasRecurringLongFsyncs || fsync.HasStalledAgain(member.Metrics))
@@ -55,7 +59,8 @@ internal static partial class DegradationCauses
 
         // A local read also waits for a commit. One member that does not pause is therefore enough to show that the disks stall.
         var notPausing = stalling.FindAll(member =>
-            GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead && !MayBeCpuDelay(GetLongest(member), member, window));
+            GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead
+            && !CpuEvidence.MayBeCpuDelay(GetLongest(member), member, window));
         return
             from suspect in window.SelectSuspects(notPausing, member => GetLongest(member).TotalSeconds)
             let names = IsEverywhere(stalling, window) ? "all members" : JoinNames([.. stalling.Select(member => member.Name)])
@@ -75,14 +80,14 @@ internal static partial class DegradationCauses
             select new DegradationEvidence(described, 2 * GetLongest(suspect))
             {
                 ShowsImpact = true,
-                DiskStep = CreateDiskStep(suspect, window),
+                Step = DiskRelief.CreateDiskStep(suspect, window),
             };
 
         static TimeSpan GetLongest(MemberWindow member) => member.Metrics.WalFsync!.LongestAtLeast;
     }
 
     /// <summary>A restart resets the member's own figures, so this relies on what preceded each exit.</summary>
-    private static IEnumerable<DegradationEvidence> FindStallsBeforeExits(ClusterWindow window) =>
+    public static IEnumerable<DegradationEvidence> FindStallsBeforeExits(ClusterWindow window) =>
         from member in window.Members
         let restarts = member.Endpoint.Restarts
         where restarts.FollowDiskStalls
@@ -93,12 +98,27 @@ internal static partial class DegradationCauses
             $"{member.Name} keeps exiting after its disk stalls",
             $"{restarts.ExitsAfterStalls} of {restarts.Exits} exits followed a WAL fsync of over {FormatDuration(RestartHistory.MinStall)}")
         let described = finding with { Headline = DescribeSlowDisks(window.Thresholds.WalFsync, [member], isEverywhere: false) }
-        select new DegradationEvidence(described, RestartHistory.MinStall) { DiskStep = window.PreviousDiskStep ?? new SlowDiskStep() };
+        let step = SlowDiskStep.FindPrevious(window) ?? new SlowDiskStep()
+        select new DegradationEvidence(described, RestartHistory.MinStall) { Step = step };
 
     /// <summary>Reports the remaining slow commits without a cause.</summary>
-    private static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
-        from evidence in FindSlowDisks(window, EndpointCauses.Slow, window.Thresholds.BackendCommit, _ => true)
-        select evidence with { Finding = evidence.Finding with { Runbook = SlowCommits.Alert.Name } };
+    public static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
+        from evidence in FindSlowDisks(window, SlownessCauses.Slow, window.Thresholds.BackendCommit, _ => true)
+        select evidence with { Finding = evidence.Finding with { Alert = SlowCommits.Alert } };
+
+    public static IEnumerable<Finding> CheckDisk(DiskOperation operation, Alert alert, List<EndpointHealth> members, ClusterState state)
+    {
+        List<string> values =
+        [
+            .. from member in members
+               let latency = operation.InWindow(member.Probes.Metrics!)
+               where operation.Threshold.Evaluate(latency) is not null
+               select $"{GetShortName(member.Probes, state.View)} {FormatLatency(latency.P99!.Value)}"
+                   + (member.Probes.Metrics!.HasSentSnapshot ? " while it sent a snapshot" : ""),
+        ];
+        return values.Count == 0 ? [] :
+            [CreateLatencyNote(alert, $"{operation.Name} was recently slow", JoinFirst(values), operation.Threshold, members)];
+    }
 
     private static IEnumerable<DegradationEvidence> FindSlowDisks(
         ClusterWindow window, Cause cause, DiskOperation operation, Func<MemberMetricsSummary, bool> pointsToDisk)
@@ -109,7 +129,7 @@ internal static partial class DegradationCauses
         // One slow response keeps a member from being the suspect, but not from being listed with disks that are about as slow.
         var slowest = slow.Max(member => operation.GetMean(member.Metrics));
         slow = [.. window.Members.Where(member => slow.Contains(member)
-            || (operation.IsSlowOnAverage(member.Metrics) && ReliefFactor * operation.GetMean(member.Metrics) >= slowest))];
+            || (operation.IsSlowOnAverage(member.Metrics) && DiskRelief.ReliefFactor * operation.GetMean(member.Metrics) >= slowest))];
         var isEverywhere = IsEverywhere(slow, window);
         var fsync = window.Thresholds.WalFsync;
         var commit = window.Thresholds.BackendCommit;
@@ -130,13 +150,13 @@ internal static partial class DegradationCauses
                 Level = severities.MostSevere()!.Value,
             };
             var latency = stillSlow.Max(member => fsync.GetP99(member.Metrics).AtLeast(commit.GetP99(member.Metrics)));
-            yield return new DegradationEvidence(AddClientWork(finding, window, IsWriteVolume), latency)
+            yield return new DegradationEvidence(ClientWork.AddTo(finding, window, ClientWork.IsWriteVolume), latency)
             {
                 // The raft loop waits for the WAL, but not for the backend (etcd server/etcdserver/raft.go).
-                CanDelayHeartbeats = HasCriticalFsyncs(window),
+                CanDelayHeartbeats = DiskEvidence.HasCriticalFsyncs(window),
                 ShowsImpact = window.Delay is not null && operation.EvaluateRecent(suspect.Metrics) == Severity.Critical,
                 CoveredAlerts = [SlowCommits.Alert],
-                DiskStep = cause.IsDegradation ? CreateDiskStep(suspect, window) : null,
+                Step = cause.IsDegradation ? DiskRelief.CreateDiskStep(suspect, window) : null,
             };
         }
     }
@@ -162,7 +182,7 @@ internal static partial class DegradationCauses
     {
         var aboveThreshold = window.Members
             .Where(member => operation.IsAboveThreshold(member.Metrics))
-            .Where(member => !MayBeCpuDelay(operation.GetP99(member.Metrics), member, window))
+            .Where(member => !CpuEvidence.MayBeCpuDelay(operation.GetP99(member.Metrics), member, window))
             .ToList();
 
         // A process that pauses also reports some slow operations. It is not grouped with a member whose disk is slow on average.
@@ -181,21 +201,4 @@ internal static partial class DegradationCauses
         var slowest = ranked is [var worst, var next, ..] && worst.P99 > 2 * next.P99 ? $", and slowest on {worst.Name}" : "";
         return $"{char.ToUpperInvariant(operation.Name[0])}{operation.Name[1..]} is slow on {members}{slowest}";
     }
-
-    private static bool HasCriticalFsyncs(ClusterWindow window)
-    {
-        var fsync = window.Thresholds.WalFsync;
-        return window.Members.Any(member => fsync.IsStillSlow(member.Metrics)
-            && fsync.GetSeverity(member.Metrics) == Severity.Critical
-            && !MayBeCpuDelay(fsync.GetP99(member.Metrics), member, window));
-    }
-
-    /// <summary>
-    /// Whether fsyncs complete, the latest fsyncs and commits are far faster than the delay, and none in the window was about as long.
-    /// Unknown figures rule out nothing.
-    /// </summary>
-    private static bool HasFastDisk(MemberWindow member, TimeSpan delay) =>
-        member.Metrics is { RecentWalFsync.Count: > 0 } metrics
-        && new[] { metrics.RecentWalFsync, metrics.RecentBackendCommit }.All(latency => !(latency?.CountAbove(delay / RuleOutFactor) > 0))
-        && new[] { metrics.WalFsync, metrics.BackendCommit }.All(latency => !(latency?.CountAbove(delay / 2) > 0));
 }

@@ -1,15 +1,16 @@
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
 /// <summary>
 /// The step for a slow disk, with the quickest relief first: transfer leadership, move the pinned clients, and then find the cause. The
 /// step in the alert's <c>first_steps</c> leaves it to the reader which of those would help. The members' metrics usually answer that.
 /// </summary>
 /// <remarks>The text is a metric label and members can have long names, so it names each member only once.</remarks>
-internal sealed record SlowDiskStep
+internal sealed record SlowDiskStep : IWindowStep
 {
     private const string CheckForPauses =
         "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
@@ -51,9 +52,9 @@ internal sealed record SlowDiskStep
         return member.Endpoint.Traits.IsUsable || waitsForLeader;
     }
 
-    /// <summary>Returns the template of the step.</summary>
-    /// <param name="window">The current window. The step outlives its evidence, and the leader may have changed since.</param>
-    /// <param name="grownWork">The client work that may exhaust the disk, or null.</param>
+    /// <summary>Returns the step that the previous evaluation proposed for a slow disk, or null.</summary>
+    public static SlowDiskStep? FindPrevious(ClusterWindow window) => window.PreviousSteps.OfType<SlowDiskStep>().FirstOrDefault();
+
     public string Format(ClusterWindow window, Signal? grownWork)
     {
         var sentences = MayBePausing ? [grownWork?.Check, CheckForPauses] : DescribeRelief(window).Append(DescribeRepair(grownWork));

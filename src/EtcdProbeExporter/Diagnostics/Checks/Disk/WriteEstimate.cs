@@ -1,4 +1,6 @@
-namespace EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Tracking;
+
+namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
 /// <summary>
 /// Estimates how long a write takes under each possible leader. The leader writes its WAL while its followers do, and commits once a

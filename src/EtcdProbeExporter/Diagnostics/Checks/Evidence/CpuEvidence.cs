@@ -1,7 +1,9 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Sampling;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.WindowFindings;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Evidence;
 
 /// <summary>Recognizes a member that is slow at work for which it needs neither its disk nor its peers.</summary>
 internal static class CpuEvidence
@@ -38,4 +40,52 @@ internal static class CpuEvidence
         var commit = new[] { member.BackendCommit?.Mean, member.RecentBackendCommit?.Mean }.Max() ?? TimeSpan.Zero;
         return member.Deletes == 0 ? responseTime : (responseTime - (2 * commit))?.AtLeast(TimeSpan.Zero);
     }
+
+    public static bool WaitsForCpu(MemberWindow member, ClusterWindow window) => DescribeCpuWait(member, window) is not null;
+
+    /// <summary>Returns the evidence that the member waits for CPU, or null if there is none.</summary>
+    public static string? DescribeCpuWait(MemberWindow member, ClusterWindow window)
+    {
+        var metrics = member.Metrics;
+        var cluster = window.Members.Select(other => other.Metrics);
+        var fastest = $"(fastest member: {Format(cluster.Min(other => other.ResponseTime))})";
+        if (RespondsSlowly(member, metrics.ResponseTime, window))
+        {
+            return $"it takes {Format(metrics.ResponseTime)} to serve its metrics {fastest}";
+        }
+
+        if (CpuEvidence.HasLongGcPauses(metrics))
+        {
+            return $"a GC pause takes {Format(metrics.MeanGcPause)} (normal: about 1 ms)";
+        }
+
+        var keepsPausing = CpuEvidence.KeepsPausing(metrics, cluster)
+            && metrics.WalFsync?.Mean < window.Thresholds.WalFsync.Threshold.Warning;
+        return keepsPausing ? $"it often takes {Format(metrics.RecurringResponseTime)} to serve its metrics {fastest}" : null;
+    }
+
+    /// <summary>One slow response is enough not to blame the disk or the network.</summary>
+    public static bool MayWaitForCpu(MemberWindow member, ClusterWindow window) =>
+        WaitsForCpu(member, window) || RespondsSlowly(member, member.Metrics.LatestResponseTime, window);
+
+    /// <summary>A slow disk can also prolong a GC pause, so a far higher latency has its own cause.</summary>
+    public static bool MayBeCpuDelay(TimeSpan latency, MemberWindow member, ClusterWindow window) =>
+        MayWaitForCpu(member, window) && latency <= CpuEvidence.OutlierFactor * GetCpuDelay(member);
+
+    /// <summary>Returns the longest wait that the member's figures show, or zero if they are unknown.</summary>
+    public static TimeSpan GetCpuDelay(MemberWindow member)
+    {
+        var metrics = member.Metrics;
+        var response = new[] { metrics.ResponseTime, metrics.RecurringResponseTime, metrics.LatestResponseTime }.Max();
+        return new[] { CpuEvidence.ExcludeCommitWait(response, metrics), metrics.MeanGcPause }.Max() ?? TimeSpan.Zero;
+    }
+
+    /// <summary>
+    /// A slow path from the exporter delays a small read and the TCP handshake just as much. A lack of CPU delays the metrics far more.
+    /// Without a recent read, the distance is unknown, and the response time shows nothing.
+    /// </summary>
+    private static bool RespondsSlowly(MemberWindow member, TimeSpan? responseTime, ClusterWindow window) =>
+        responseTime is { } time && member.FastestRead is { } distance
+        && time >= 1.5 * distance.AtLeast(member.Metrics.NetworkDelay)
+        && CpuEvidence.IsSlowResponse(time, member.Metrics, window.Members.Select(other => other.Metrics));
 }

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
-using static EtcdProbeExporter.Diagnostics.DisplayFormat;
+using static EtcdProbeExporter.Diagnostics.Model.DisplayFormat;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Evidence;
 
 /// <summary>
 /// Describes a member that is stalled, is slow or delivers no watch events. The evidence is a list of measurements. Candidate causes belong
@@ -93,6 +93,9 @@ internal static class StallMessages
     /// <summary>The failed operations with the label of each reason: <c>put, get: timeout after 5.00 s</c>.</summary>
     public static string FormatLabeledFailures(EndpointSnapshot probes) =>
         FormatFailures(probes, (operations, result) => $"{string.Join(", ", operations)}: {FormatLabeledFailure(result)}");
+
+    public static string DescribeFailures(EndpointHealth endpoint, ClusterState state) =>
+        endpoint.Probes.NewConnectionError is { } error ? error.Detail : StallMessages.FormatFailures(endpoint.Probes);
 
     private static string FormatFailures(EndpointSnapshot probes, Func<IReadOnlyList<string>, ProbeResult, string> format)
     {

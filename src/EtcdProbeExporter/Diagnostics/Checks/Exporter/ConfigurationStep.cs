@@ -1,9 +1,13 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Exporter;
 
 /// <summary>
 /// Writes the step for a problem that usually lies in the exporter's configuration, if the setting is already set or looks right. The step
@@ -68,7 +72,7 @@ internal static class ConfigurationStep
             return FindForTrust(cause, endpoint.Probes, state);
         }
 
-        if (cause == EndpointCauses.CertificateNameMismatch && state.Tls.ServerName is not null)
+        if (cause == CredentialCauses.CertificateNameMismatch && state.Tls.ServerName is not null)
         {
             return OtherServerName;
         }
@@ -85,7 +89,7 @@ internal static class ConfigurationStep
         IsTrustProblem(cause) && ShouldWork(endpoint, state);
 
     private static bool IsTrustProblem(Cause cause) =>
-        cause == EndpointCauses.CertificateUntrusted || cause == EndpointCauses.ClientCertificateRejected;
+        cause == CredentialCauses.CertificateUntrusted || cause == CredentialCauses.ClientCertificateRejected;
 
     private static string? FindForUser(EndpointSnapshot endpoint)
     {
@@ -96,13 +100,13 @@ internal static class ConfigurationStep
 
     private static string? FindForTrust(Cause cause, EndpointSnapshot endpoint, ClusterState state)
     {
-        var isUntrusted = cause == EndpointCauses.CertificateUntrusted;
+        var isUntrusted = cause == CredentialCauses.CertificateUntrusted;
         if (!ShouldWork(endpoint, state))
         {
             return isUntrusted && state.Tls.CaFile is not null ? OtherCa : null;
         }
 
-        if (Ranking.IsAnyMemberLeaderless(state))
+        if (EndpointConditions.IsAnyMemberLeaderless(state))
         {
             return ChangedCa;
         }
@@ -113,7 +117,7 @@ internal static class ConfigurationStep
     private static string? FindForAddress(Cause cause, EndpointSnapshot endpoint, ClusterState state)
     {
         var shouldWork = ShouldWork(endpoint, state);
-        if (cause.Name == EndpointCauses.NotEtcd.Name)
+        if (cause == AddressCauses.NotEtcd || cause == AddressCauses.TlsPeerNotEtcd)
         {
             return shouldWork || endpoint.Address.Uri.Port == EndpointAddress.DefaultPort ? OtherListener : null;
         }
@@ -123,17 +127,17 @@ internal static class ConfigurationStep
             return null;
         }
 
-        if (cause.Name == EndpointCauses.WrongScheme.Name)
+        if (cause == AddressCauses.WrongScheme || cause == AddressCauses.TlsSchemeMismatch)
         {
             return ChangedScheme;
         }
 
-        if (cause == EndpointCauses.CertificateNameMismatch)
+        if (cause == CredentialCauses.CertificateNameMismatch)
         {
             return MissingName;
         }
 
-        return cause == EndpointCauses.DnsNameNotFound ? MissingRecord : null;
+        return cause == NetworkCauses.DnsNameNotFound ? MissingRecord : null;
     }
 
     /// <summary>

@@ -1,11 +1,14 @@
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Credentials;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Exporter;
 
 /// <summary>
 /// Recognizes that the cluster probe fails only because of the exporter's own user or configuration. Alerts about an outage then ignore
@@ -15,6 +18,17 @@ internal static class MisconfigurationFinding
 {
     /// <summary>An exporter that has just started, and <c>check</c>, cannot know whether the same connection used to work.</summary>
     private const string NeverConnectedCaveat = ". If etcd's certificates or listeners were just changed, its other clients may fail too";
+
+    public static readonly Cause ExporterMisconfigured =
+        new("exporter_misconfigured", AlertCatalog.ExporterMisconfigured, RemediationAction.Investigate)
+        {
+            RequiredEvidence = "Every failure is due to the exporter's user, certificates, scheme or port, and etcd shows no fault.",
+            PresentTense = "is not fully monitored because of the exporter's own user or configuration",
+            PastTense = "was not fully monitored because of the exporter's own user or configuration",
+            Specificity = Specificity.Consequence,
+            Symptom = SymptomKind.Failure,
+            Kind = CauseKind.ExporterSide,
+        };
 
     /// <summary>Replaces the findings that reads and writes fail with one that blames the exporter, if the evidence allows that.</summary>
     public static IReadOnlyList<Finding> Apply(ClusterState state, IReadOnlyList<Finding> findings)
@@ -27,13 +41,13 @@ internal static class MisconfigurationFinding
         var failed = state.Probes.Operations.Where(o => o.Last is { Succeeded: false }).ToList();
         var probes = DisplayFormat.JoinNames([.. failed.Select(o => o.Operation == ProbeOperation.Put ? "write" : "read")]);
         var finding = Finding.CreateFault(
-            ClusterCauses.ExporterMisconfigured,
+            ExporterMisconfigured,
             null,
             $"the exporter's {probes} probes fail because of its own user or configuration, so the cluster is not fully monitored"
             + (GetFailures(failed).All(IsUserRejected) ? "" : NeverConnectedCaveat));
         return
         [
-            finding with { StepTemplate = PermissionGrant.FindStepTemplate(failed) ?? EndpointCauses.UserRejected.StepTemplate },
+            finding with { StepTemplate = PermissionGrant.FindStepTemplate(failed) ?? CredentialCauses.UserRejected.StepTemplate },
             .. findings.Where(other => !IsFailedClusterProbe(other)),
         ];
     }
@@ -46,7 +60,7 @@ internal static class MisconfigurationFinding
         var faults = findings.Where(f => (f.IsFault || ClusterCauses.IsConclusive(f.Cause)) && !IsFailedClusterProbe(f)).ToList();
 
         // The endpoints are probed at other moments than the cluster and use other keys, so they may not show a rejected user.
-        return faults.TrueForAll(fault => fault.Cause!.IsExporterSide && fault.Endpoint is not null)
+        return faults.TrueForAll(fault => fault.IsExporterSide && fault.Endpoint is not null)
             && state.Endpoints.All(endpoint => HasOnlyOwnFailures(endpoint, state.TakenAt))
             && GetFailures(state.Probes.Operations).All(failure => IsUserRejected(failure)
                 || (faults.Count > 0 && state.Endpoints.Any(endpoint => IsOwnFailure(failure, endpoint.Probes))));

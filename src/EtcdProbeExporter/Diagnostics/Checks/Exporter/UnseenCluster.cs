@@ -1,10 +1,12 @@
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
-using static EtcdProbeExporter.Diagnostics.MisconfigurationFinding;
+using static EtcdProbeExporter.Diagnostics.Checks.Exporter.MisconfigurationFinding;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Exporter;
 
 /// <summary>
 /// Recognizes an exporter that must discover the members through one endpoint, which has not responded since the exporter started. This is
@@ -15,6 +17,15 @@ internal static class UnseenCluster
     private const string Summary = "the cluster's state is unknown, because the other members cannot be discovered through this endpoint. "
         + "Open the status page on another node, or run check with all members in --endpoints";
 
+    // How the views and incidents present the failed probes of an UnseenCluster.
+    public static readonly Cause Unseen = new(ClusterCauses.WritesFailing.Name, AlertCatalog.EndpointDown, RemediationAction.Investigate)
+    {
+        PresentTense = "cannot be reached through the only known endpoint",
+        PastTense = "could not be reached through the only known endpoint",
+        Specificity = Specificity.Consequence,
+        Symptom = SymptomKind.Failure,
+    };
+
     /// <summary>Returns whether the failures of the cluster probe say nothing about the cluster.</summary>
     public static bool IsUnseen(ClusterState state) =>
         state is { UsesDiscovery: true, View.MemberList: null, Endpoints: [{ Probes.HasResponded: false }] } || HasOutdatedFailures(state);
@@ -23,31 +34,16 @@ internal static class UnseenCluster
     public static IReadOnlyList<Finding> DropOutdatedFailures(ClusterState state, IReadOnlyList<Finding> findings) =>
         HasOutdatedFailures(state) ? [.. findings.Where(f => !IsFailedClusterProbe(f))] : findings;
 
-    /// <summary>Replaces the findings that reads and writes fail with one that says that the cluster's state is unknown.</summary>
-    public static Diagnosis Apply(Diagnosis diagnosis)
+    /// <summary>Returns the finding that replaces those that reads and writes fail, or null if they stand.</summary>
+    public static Finding? Evaluate(ClusterState state, IReadOnlyList<Finding> findings)
     {
-        if (!IsUnseen(diagnosis.State) || diagnosis.Findings.FirstOrDefault(IsFailedClusterProbe) is not { } failed)
+        if (!IsUnseen(state) || findings.FirstOrDefault(IsFailedClusterProbe) is not { } failed)
         {
-            return diagnosis;
+            return null;
         }
 
-        var unknown = Finding.CreateFault(ClusterCauses.Unseen, null, Summary) with
-        {
-            Level = failed.Level, // The endpoint may be the only member, and the failed probes page.
-            Cluster = failed.Cluster,
-            Step = failed.Step,
-        };
-        var findings = diagnosis.Findings.Where(f => !IsFailedClusterProbe(f)).Append(unknown);
-        return diagnosis with
-        {
-            Findings = [.. findings.OrderBy(f => f.Level)],
-            MostUrgent = Replace(diagnosis.MostUrgent),
-            MostUrgentFault = Replace(diagnosis.MostUrgentFault),
-            Problem = Replace(diagnosis.Problem),
-            ForMetrics = diagnosis,
-        };
-
-        Finding? Replace(Finding? finding) => finding is not null && IsFailedClusterProbe(finding) ? unknown : finding;
+        // The endpoint may be the only member, and the failed probes page.
+        return Finding.CreateFault(Unseen, null, Summary) with { Level = failed.Level };
     }
 
     private static bool HasOutdatedFailures(ClusterState state)

@@ -1,7 +1,8 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Latency;
 
 /// <summary>Reports the slow requests that etcd counts. Short stalls fall between the probes, so this may be their only sign.</summary>
 internal static class SlowRequestFinding
@@ -27,6 +28,7 @@ internal static class SlowRequestFinding
         return Finding.CreateNote(AlertCatalog.ProbeSlowWrites, null, text) with
         {
             NoticeAdvice = "No alert fires for this, but clients may notice the delays. Start with what changed.",
+            Symptom = SymptomKind.Slowness,
             Age = state.Probes.TakenAt - rises.Min(rise => rise.Since),
         };
     }

@@ -1,23 +1,27 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Diagnostics.DisplayFormat;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.WindowFindings;
+using static EtcdProbeExporter.Diagnostics.Model.DisplayFormat;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Latency;
 
-// Slow requests for which the figures identify no resource.
-internal static partial class DegradationCauses
+/// <summary>Slow requests for which the figures identify no resource.</summary>
+internal static class SlowRequestSearch
 {
     /// <summary>Promotes the finding of one slow endpoint, preferably the leader, and adds what the figures do not show.</summary>
-    private static IEnumerable<DegradationEvidence> FindSlowRequests(ClusterWindow window) =>
+    public static IEnumerable<DegradationEvidence> FindSlowRequests(ClusterWindow window) =>
         from finding in window.Findings
         where finding is { Cause: { State: EndpointState.Slow, Action: RemediationAction.Investigate }, IsAlwaysConsequence: false }
         let member = window.FindMember(finding.Endpoint)
         where member is { IsSlow: true }
         orderby member != window.Leader
-        let described = AddClientWork(AddRuledOut(finding, member, window), window, IsClientWork)
+        let described = ClientWork.AddTo(AddRuledOut(finding, member, window), window, ClientWork.Includes)
         select new DegradationEvidence(described, member.Delay) { ShowsImpact = true };
 
     /// <summary>Adds the resources for which no member's figures show a problem.</summary>
@@ -43,8 +47,9 @@ internal static partial class DegradationCauses
         var response = members.Max(m => m.Metrics.ResponseTime);
         var completedAt = suspect.SlowRequests.Where(request => request.Succeeded).Min(request => (Instant?)request.EndedAt);
         var areDisksFast = members.All(member => member.Metrics.SampledAt >= completedAt
-            && HasFastDisk(member, delay) && member.Metrics.TimeSinceFsync == TimeSpan.Zero && !member.HasSlowLocalRequests);
-        var hasEnoughCpu = response is { } time && RuleOutFactor * time < delay && !members.Any(member => WaitsForCpu(member, window));
+            && DiskEvidence.HasFastDisk(member, delay) && member.Metrics.TimeSinceFsync == TimeSpan.Zero && !member.HasSlowLocalRequests);
+        var hasEnoughCpu = response is { } time && DiskEvidence.RuleOutFactor * time < delay
+            && !members.Any(member => CpuEvidence.WaitsForCpu(member, window));
         var ruledOut = Select(
             (areDisksFast, $"slow disks (WAL fsync p99 up to {Format(fsync)})"),
             (hasEnoughCpu, $"a lack of CPU (metrics served in up to {Format(response)})"),
@@ -55,7 +60,7 @@ internal static partial class DegradationCauses
         return finding with
         {
             NotRuledOut = Select(
-                (!areDisksFast && finding.Cause == EndpointCauses.Slow, $"the disk of {nodes}"),
+                (!areDisksFast && finding.Cause == SlownessCauses.Slow, $"the disk of {nodes}"),
                 (true, $"the CPU load and memory of {nodes}"), // A member at its CPU limit can still serve its metrics quickly.
                 (window.State.View.MemberList is not [_], "the peer network (port 2380)")),
             Evidence = JoinEvidence(finding.Evidence, absent),
@@ -63,7 +68,7 @@ internal static partial class DegradationCauses
 
         // Any rise that the list of changes would show counts, although a finding about load needs a larger one.
         bool HasUsualRequests(MemberWindow member) => member.Metrics.Signals.Readings is [.., { CountsAllRequests: true }]
-            && FindRises(member, window) is { } rises && !rises.Exists(IsClientWork);
+            && ClientWork.FindRises(member, window) is { } rises && !rises.Exists(ClientWork.Includes);
 
         static List<string> Select(params (bool Applies, string Text)[] items) => [.. items.Where(i => i.Applies).Select(i => i.Text)];
     }

@@ -1,11 +1,14 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Latency;
 
-// Causes that only state that requests through an endpoint are slow. DegradationCauses finds the slow disk, CPU or network behind them.
-internal static partial class EndpointCauses
+/// <summary>Causes that only state that requests through an endpoint are slow. A search finds the resource behind them.</summary>
+internal static class SlownessCauses
 {
     private const int RecoveryTicks = 3;
 
@@ -24,7 +27,7 @@ internal static partial class EndpointCauses
             && endpoint.Probes.Operations.All(operation => operation.InFlightDuration < MaxInFlightWhileRecovering
                 && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
         ContextCondition = static context =>
-            WriteLatencyFinding.CountSlowPuts(context.Endpoint, RecoveryTicks, context.Memory.Thresholds) == 0,
+            WriteLatencyFinding.CountSlowPuts(context.Endpoint, RecoveryTicks, context.Thresholds) == 0,
         FormatEvidence = static (_, _) => "its last three probes completed in time",
         Symptom = SymptomKind.Slowness,
     };
@@ -38,6 +41,7 @@ internal static partial class EndpointCauses
             Specificity = Specificity.Vague,
             Condition = IsClientNetworkSlow,
             Symptom = SymptomKind.Slowness,
+            Kind = CauseKind.UndeterminedSlowness,
         };
 
     public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Investigate)
@@ -47,13 +51,12 @@ internal static partial class EndpointCauses
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
         Symptom = SymptomKind.Slowness,
+        Kind = CauseKind.UndeterminedSlowness,
     };
-
-    public static bool IsUndeterminedSlowness(Cause cause) => cause == Slow || cause == SlowClientNetwork;
 
     /// <summary>Returns the cause for slow puts through an endpoint whose state is still healthy.</summary>
     public static Cause FindForSlowPuts(EndpointHealth endpoint, ClusterState cluster) =>
-        Array.Find([ProxyPartlySlow, SlowClientNetwork], cause => cause.Condition!(endpoint, cluster)) ?? Slow;
+        Array.Find([ProxyCauses.ProxyPartlySlow, SlowClientNetwork], cause => cause.Condition!(endpoint, cluster)) ?? Slow;
 
     /// <summary>
     /// Whether the network path from the exporter is slow. With a very short interval, ticks are missed before a request counts as slow.
@@ -62,9 +65,6 @@ internal static partial class EndpointCauses
     private static bool IsClientNetworkSlow(EndpointHealth endpoint, ClusterState cluster) =>
         endpoint.Probes.IsNetworkSlow
             ?? (HasMissedTicks(endpoint, ProbeOperation.GetLocal) && HasMissedTicks(endpoint, ProbeOperation.Status));
-
-    /// <summary>Whether the endpoint has already failed again after a recovery, so that waiting is no longer good advice.</summary>
-    private static bool HasFailedAgain(EndpointHealth endpoint) => endpoint.Outages.Spans.Length > 1;
 
     private static bool HasMissedTicks(EndpointHealth endpoint, ProbeOperation operation) =>
         endpoint.Probes.FindOperation(operation)?.RecentTicks.Any(tick => tick.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped)

@@ -1,7 +1,9 @@
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Latency;
 
 /// <summary>Writes the step for a problem whose cause is not determined. It is a metric label, so it contains no figures.</summary>
 internal static class UndeterminedStep
@@ -12,16 +14,16 @@ internal static class UndeterminedStep
 
     /// <summary>Returns the template, or null if the cause's own step applies.</summary>
     /// <param name="largestChange">The signal that rose most when the problem began, or null.</param>
-    public static string? Find(Finding finding, ClusterState state, Signal? largestChange)
+    public static string? Find(Finding finding, Cause cause, ClusterState state, Signal? largestChange)
     {
         var isAlone = state.View.MemberList is [_];
-        if (!EndpointCauses.IsUndeterminedSlowness(finding.Cause!))
+        if (cause.Kind != CauseKind.UndeterminedSlowness)
         {
-            return isAlone && finding.Cause!.StepAssumesPeers ? $"{Opening} Read the member's log output: {LogHintsWithoutPeers}." : null;
+            return isAlone && cause.StepAssumesPeers ? $"{Opening} Read the member's log output: {LogHintsWithoutPeers}." : null;
         }
 
         // For a slow network path, the probes are better evidence than a change on the members.
-        var lead = finding.Cause == EndpointCauses.SlowClientNetwork ? null : largestChange ?? finding.GrownWork;
+        var lead = cause == SlownessCauses.SlowClientNetwork ? null : largestChange ?? finding.GrownWork;
         if (lead is not null)
         {
             return $"{Opening} The largest change is in {lead.Name}. {lead.Check}";
@@ -38,7 +40,7 @@ internal static class UndeterminedStep
     private static string DescribeChecks(Finding finding, bool isAlone)
     {
         const string Log = "read the log output of member {member}";
-        var isPathSlow = finding.Cause == EndpointCauses.SlowClientNetwork;
+        var isPathSlow = finding.Cause == SlownessCauses.SlowClientNetwork;
         return (isPathSlow, finding.NotRuledOut) switch
         {
             (true, null) => "check the network path to {endpoint} and the CPU load of node {node}: requests that need no disk are slow too",

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Latency;
 
 /// <summary>Reports the slow or timed-out puts of an endpoint whose state is still <c>healthy</c>.</summary>
 internal static class WriteLatencyFinding
@@ -41,9 +41,9 @@ internal static class WriteLatencyFinding
         var name = DisplayFormat.FormatEndpoint(endpoint.Probes, state.View);
         var text = $"the latest put through {name} failed ({DisplayFormat.FormatFailure(put)})";
         var failure = state.IsSingleCheck
-            ? Finding.Create(EndpointCauses.Slow, endpoint.Label, text)
+            ? Finding.Create(SlownessCauses.Slow, endpoint.Label, text)
             : Finding.CreatePendingNote(AlertCatalog.EndpointWriteStalled, endpoint.Label, text);
-        return failure with { DegradedEndpoints = [endpoint.Label] };
+        return failure with { DegradedEndpoints = [endpoint.Label], Symptom = SymptomKind.Slowness };
     }
 
     private static Finding? CheckLatency(EndpointHealth endpoint, ProbeResult put, ClusterState state, Thresholds thresholds)
@@ -66,12 +66,12 @@ internal static class WriteLatencyFinding
         var isVerySlow = GetDelay(put) >= thresholds.WalFsync.Threshold.Critical;
         var isOngoing = slowCount >= SlowPutHistory.MinRepeated && CountSlowPuts(endpoint, SlowPutHistory.MinRepeated, thresholds) > 0;
         var finding = isOngoing || (isVerySlow && state.IsSingleCheck)
-            ? Finding.Create(EndpointCauses.FindForSlowPuts(endpoint, state), endpoint.Label, text) with
+            ? Finding.Create(SlownessCauses.FindForSlowPuts(endpoint, state), endpoint.Label, text) with
             {
                 DegradedEndpoints = [endpoint.Label],
             }
             : Finding.CreateNote(AlertCatalog.ProbeSlowWrites, endpoint.Label, text) with { AlertsIfLasting = slowCount > 1 || isVerySlow };
-        return finding with { Evidence = DescribeBaseline(put, thresholds) };
+        return finding with { Evidence = DescribeBaseline(put, thresholds), Symptom = SymptomKind.Slowness };
     }
 
     private static string DescribeBaseline(ProbeResult put, Thresholds thresholds) => put.BaselineLatency >= thresholds.SlowRequest / 10

@@ -1,10 +1,14 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.LeasesAndWatches;
 
-// Causes that the lease and watch probes detect.
-internal static partial class EndpointCauses
+/// <summary>Reports the problems that the lease probe detects.</summary>
+internal static class LeaseFindings
 {
     public static readonly Cause LeasesNotRenewed =
         new("not_renewed", AlertCatalog.LeaseFailingPage, RemediationAction.Investigate)
@@ -36,21 +40,43 @@ internal static partial class EndpointCauses
         PastTense = "did not expire an abandoned lease",
     };
 
-    // The member's writes succeed, so a restart would not pass the disruption gate.
-    public static readonly Cause WatchStalled =
-        new("watch_silent", AlertCatalog.WatchStalled, RemediationAction.Investigate)
-        {
-            PresentTense = "is not delivering watch events",
-            PastTense = "did not deliver watch events",
-            State = EndpointState.WatchStalled,
-            Specificity = Specificity.Vague,
-            Symptom = SymptomKind.Failure,
-        };
-
-    public static readonly Cause WatchStarved = new("watch_starved", AlertCatalog.WatchStarved, RemediationAction.Investigate)
+    public static IEnumerable<Finding> Evaluate(EndpointSnapshot probes, ClusterState state)
     {
-        PresentTense = "is delaying watch events",
-        PastTense = "delayed watch events",
-        Symptom = SymptomKind.InternalStall,
-    };
+        if (LeaseProblemDetector.Detect(probes) is not { } problem)
+        {
+            return [];
+        }
+
+        var endpointName = DisplayFormat.FormatEndpoint(probes, state.View);
+        var lease = probes.Lease!;
+        return
+        [
+            problem switch
+            {
+                LeaseProblem.NotRenewed => Finding.CreateFault(
+                    IsLeaderStalled(state) ? LeasesWaitingForLeader : LeasesNotRenewed,
+                    probes.Address.Label,
+                    $"{endpointName} is not renewing leases, although it accepts writes",
+                    $"keep-alives fail ({(lease.KeepAlives.Last is { } last ? DisplayFormat.FormatFailure(last) : "no response")}). "
+                        + "Clients that hold a lock or a leader election through this endpoint lose it when their lease expires"),
+                LeaseProblem.ExpiredEarly => Finding.Create(
+                    LeaseExpiredEarly,
+                    probes.Address.Label,
+                    $"a lease held through {endpointName} expired early, {DisplayFormat.FormatDuration(lease.TimeSinceEarlyExpiry!.Value)} ago",
+                    "unless it was revoked manually, other clients may also have lost leases, and locks that they believe they hold"),
+                _ => Finding.Create(
+                    LeaseNotExpiring,
+                    probes.Address.Label,
+                    $"a lease granted through {endpointName} still exists {DisplayFormat.FormatDuration(lease.OverdueDuration!.Value + LeaseProbe.ExpiryGracePeriod)} after it should have expired",
+                    "locks held by clients that have exited are not released"),
+            },
+        ];
+    }
+
+    /// <summary>
+    /// Whether the leader is stalled, even intermittently. A leader with a slow backend fails its own puts while puts through other members
+    /// succeed.
+    /// </summary>
+    private static bool IsLeaderStalled(ClusterState state) => state.FindEndpoint(state.View.Leader?.Endpoint) is { } leader
+        && (!leader.Traits.IsUsable || (leader.Probes.IsNetworkSlow != true && MissedTicks.HasAny(leader.Probes, since: Instant.Origin)));
 }

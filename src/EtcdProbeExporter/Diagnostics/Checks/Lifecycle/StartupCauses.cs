@@ -1,12 +1,14 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing.Optional;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 
-// Causes for a member that has been started but does not serve clients, or does not stay up.
-internal static partial class EndpointCauses
+/// <summary>Causes for a member that has been started but does not serve clients, or does not stay up.</summary>
+internal static class StartupCauses
 {
     /// <summary>When a member begins to respond, its earlier writes are still timing out. A longer stall has another cause.</summary>
     private static readonly TimeSpan MaxStallAfterSnapshot = TimeSpan.FromSeconds(20);
@@ -88,16 +90,6 @@ internal static partial class EndpointCauses
 
     public static readonly Cause RestartedInTurn = RestartingRepeatedly with { State = null, NoticePeriod = TimeSpan.MaxValue };
 
-    /// <summary>
-    /// Returns the cause for a member that works now but has gone down repeatedly. It may be part of rolling restarts if another member
-    /// was restarted about as often. A crash loop soon has one exit more than that allows.
-    /// </summary>
-    public static Cause FindForRestarts(EndpointHealth endpoint, ClusterState state) =>
-        endpoint.Restarts.Exits == RestartHistory.MinRepeatedExits
-        && state.Endpoints.Any(other => other.Label != endpoint.Label && other.Restarts.Exits >= endpoint.Restarts.Exits - 1)
-            ? RestartedInTurn
-            : RestartingRepeatedly;
-
     /// <summary>The leader's transfer does not end when the receiver hangs.</summary>
     private static bool IsReceivingSnapshot(EndpointHealth endpoint, ClusterState cluster)
     {
@@ -133,8 +125,6 @@ internal static partial class EndpointCauses
     /// <summary>A one-off check does not know for how long the member has been unresponsive.</summary>
     private static bool MayHaveJustJoined(EndpointHealth endpoint, ClusterState cluster) =>
         !cluster.IsSingleCheck && endpoint.StateDuration < Cause.JoinDuration;
-
-    private static bool IsRefusing(EndpointHealth endpoint) => HasProblem(endpoint, ConnectionProblem.ConnectionRefused);
 
     /// <summary>Whether another port of the member responds, and nothing shows a network problem on the client port.</summary>
     private static bool IsRunningWithoutServing(EndpointHealth endpoint) =>

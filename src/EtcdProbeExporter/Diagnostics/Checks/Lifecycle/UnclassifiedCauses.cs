@@ -1,10 +1,11 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 
-// Causes for an endpoint whose state is unknown or keeps changing.
-internal static partial class EndpointCauses
+/// <summary>Causes for an endpoint whose state is unknown or keeps changing.</summary>
+internal static class UnclassifiedCauses
 {
     public static readonly Cause NotEvaluated = new("not_judged", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {

@@ -1,9 +1,10 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Connection;
-using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
 
 /// <summary>Writes the step for an endpoint that is down or keeps going down, if more is known than its cause says.</summary>
 internal static class UnreachableStep
@@ -33,42 +34,39 @@ internal static class UnreachableStep
     /// <summary>Returns the template, or null if the cause's own step applies.</summary>
     public static string? Find(Cause cause, CauseContext context)
     {
-        if (cause == EndpointCauses.Down)
+        if (cause == ProcessCauses.Down)
         {
             return FindForDown(context);
         }
 
-        if (cause == EndpointCauses.RestartingRepeatedly && context.Memory.HasNoSpaceAlarm)
+        if (cause == StartupCauses.RestartingRepeatedly && context.HasNoSpaceAlarm)
         {
             return $"Check whether a liveness probe keeps stopping member {{member}}. {NoSpaceFailsHealth}";
         }
 
-        if (cause == EndpointCauses.RefusingClients)
+        if (cause == StartupCauses.RefusingClients)
         {
             return IsProxy(context.Endpoint, context.State) ? ProxyDown : Refusing;
         }
 
-        var isUnexplained = cause == EndpointCauses.Unreachable || cause == EndpointCauses.DnsNameNotFound;
-        return isUnexplained && EndpointCauses.IsUnlisted(context.Endpoint, context.State) ? Unlisted : null;
+        var isUnexplained = cause == NetworkCauses.Unreachable || cause == NetworkCauses.DnsNameNotFound;
+        return isUnexplained && IsUnlisted(context.Endpoint, context.State) ? Unlisted : null;
     }
-
-    public static bool IsProxy(EndpointHealth endpoint, ClusterState state) =>
-        EndpointCauses.IsProxyOrGateway(endpoint) || ClusterMember.IsLoadBalancerAddress(endpoint.Probes.Address, state.View.MemberList);
 
     private static string? FindForDown(CauseContext context)
     {
-        var (endpoint, state, memory, _) = context;
+        var (endpoint, state) = context;
         if (IsProxy(endpoint, state))
         {
             return state.View.HasEffectiveLeader ? ProxyDown : MembersOrProxyDown;
         }
 
-        if (memory.HasNoSpaceAlarm)
+        if (context.HasNoSpaceAlarm)
         {
             return $"Start member {{member}} on node {{node}}, and check whether a liveness probe stopped it. {NoSpaceFailsHealth}";
         }
 
-        return EndpointCauses.HasProblem(endpoint, ConnectionProblem.HostNotFound)
+        return HasProblem(endpoint, ConnectionProblem.HostNotFound)
             ? RunbookSteps.ForAlert(AlertCatalog.EndpointDown.Name).GetText(["down_without_dns_record"])
             : null;
     }

@@ -1,38 +1,14 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Membership;
 
-/// <summary>
-/// The causes that need fixing but do not affect clients yet, so they open no incident. Each is a direct measurement, such as
-/// an expiration date. A cause that has no step of its own uses the <c>otherwise</c> step of its alert.
-/// </summary>
-internal static class LatentCauses
+/// <summary>Causes for endpoints and member lists that do not match.</summary>
+internal static class MembershipCauses
 {
-    public static readonly Cause CertificateExpiring =
-        new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate)
-        {
-            RequiredEvidence = "The member's server certificate or its CA expires soon, or has expired.",
-        };
-
-    public static readonly Cause PeerCertificateExpiring =
-        new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate)
-        {
-            RequiredEvidence = "The member's peer certificate or its CA expires soon, or has expired.",
-        };
-
-    public static readonly Cause ClientCertificateExpiring =
-        new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate)
-        {
-            RequiredEvidence = "The exporter's client certificate expires soon, or has expired.",
-        };
-
-    public static readonly Cause CredentialsUnusable =
-        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Reconfigure, RemediationTarget.Credentials)
-        {
-            RequiredEvidence = "The exporter's credential files have changed and cannot be loaded.",
-        };
-
     public static readonly Cause NotInMemberList =
         new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
@@ -68,61 +44,50 @@ internal static class LatentCauses
         RequiredEvidence = "The members report different member lists, or the list exceeds the discovery limit.",
     };
 
-    public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "A member runs a release with a known data loss or inconsistency bug.",
-    };
-
-    public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "A database has almost reached its quota.",
-    };
-
-    public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "A database uses 80% of its quota.",
-    };
-
-    public static readonly Cause NotCompacted =
-        new("not_compacted", AlertCatalog.DatabaseQuotaLow, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
+    // A member on the same host that has not started yet is likely the replacement, which will use the same endpoint.
+    public static readonly Cause Removed =
+        new("removed", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
-            RequiredEvidence = "A database uses 80% of its quota, and holds more than ten revisions for each key.",
+            RequiredEvidence = "The member that last responded at the endpoint is not in the member list.",
+            PresentTense = "was removed from the cluster but is still probed",
+            PastTense = "was removed from the cluster but was still probed",
+            ShortText = "removed",
+            State = EndpointState.Unreachable,
+            Kind = CauseKind.ExporterSide,
+            Condition = static (endpoint, cluster) => endpoint is { LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
+                && cluster.View is { MemberList: { Count: > 0 } list }
+                && list.All(member => member.Id != id && !IsUnstartedOnHost(member, endpoint)),
+            FormatEvidence = static (_, cluster) => QuorumMessages.DescribeSize(cluster.View),
+            StepRunbook = Cause.StartupRunbook,
+            StartsMember = true,
         };
 
-    public static readonly Cause FillingUpWithoutCompaction = NotCompacted with { Alert = AlertCatalog.DatabaseFillingUp };
+    // Members that lose their data and bootstrap again form an empty cluster. This member may then hold the only copy of the data.
+    public static readonly Cause InOriginalCluster = new("original_cluster", AlertCatalog.MemberListMismatch, RemediationAction.Investigate)
+    {
+        RequiredEvidence = "The member kept its cluster ID, while most endpoints changed to a new one.",
+        PresentTense = "is in the original cluster, but the other endpoints form a new one",
+        PastTense = "was in the original cluster, but the other endpoints formed a new one",
+        State = EndpointState.Foreign,
+        Condition = static (endpoint, cluster) => cluster.PreviousClusterId is { } id && endpoint.Metadata?.ClusterId == id,
+        Kind = CauseKind.Data,
+        OtherAlerts = [AlertCatalog.SplitBrainPage],
+    };
 
-    public static readonly Cause DiskSpaceLow =
-        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
+    public static readonly Cause ForeignCluster =
+        new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Reconfigure, RemediationTarget.Configuration)
         {
-            RequiredEvidence = "The file system of disk.path is running out of space or inodes.",
+            RequiredEvidence = "The endpoint reports another cluster ID.",
+            PresentTense = "belongs to another cluster",
+            PastTense = "belonged to another cluster",
+            State = EndpointState.Foreign,
+            Kind = CauseKind.Data,
+            OtherAlerts = [AlertCatalog.SplitBrainPage],
         };
-
-    public static readonly Cause DiskFull =
-        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
-        {
-            RequiredEvidence = "The file system of disk.path is almost full.",
-        };
-
-    public static readonly Cause OpenFilesHigh = new("open_files_high", AlertCatalog.OpenFilesHigh, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "A member is close to its open file limit.",
-    };
-
-    public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "The backups cannot be listed.",
-    };
-
-    public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "The newest backup is too old, or there is none.",
-    };
-
-    public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Investigate)
-    {
-        RequiredEvidence = "The newest backup is much smaller than the earlier ones.",
-    };
 
     /// <summary>Returns whether the cause is <see cref="NeverStarted"/> or its variant for a learner.</summary>
     public static bool IsNeverStarted(Cause? cause) => cause == NeverStarted || cause == LearnerNeverStarted;
+
+    private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.NeverStarted
+        && member.PeerUrls.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var peer) && peer.Host == endpoint.Probes.Address.Uri.Host);
 }

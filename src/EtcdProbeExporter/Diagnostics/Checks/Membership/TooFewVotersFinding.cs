@@ -1,11 +1,12 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Data;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Membership;
 
 /// <summary>Reports a cluster that has shrunk to one or two voting members. One that always had two gets only a note.</summary>
 internal static class TooFewVotersFinding
@@ -40,7 +41,7 @@ internal static class TooFewVotersFinding
         var summary = $"since the removal of {names}, {(voters.Count == 1 ? OneVoter : TwoVoters)}";
 
         // Replacing a member also begins with its removal.
-        if (now - earlier.SeenAt < Cause.JoinDuration && !OldDataGuard.HasShrunkWithRestore(state, earlier))
+        if (now - earlier.SeenAt < Cause.JoinDuration && !RestoreFinding.HasShrunkWithRestore(state, earlier))
         {
             return [Finding.CreatePendingNote(AlertCatalog.FaultToleranceExhausted, null, summary) with { NoticeAdvice = Step }];
         }
@@ -55,12 +56,4 @@ internal static class TooFewVotersFinding
         };
         return [Finding.Create(cause, null, summary) with { StepTemplate = Step }];
     }
-}
-
-/// <summary>A member list with more than two voting members, and when it was last seen.</summary>
-internal sealed record LargerMembership(ulong? ClusterId, IReadOnlyList<ClusterMember> Members, Instant SeenAt)
-{
-    /// <summary>Returns null unless the cluster has more than two voting members.</summary>
-    public static LargerMembership? From(ClusterState state) =>
-        state.View is { Voters.Count: > 2, MemberList: { } members } view ? new(view.MainClusterId, members, state.Probes.TakenAt) : null;
 }

@@ -1,9 +1,10 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Network;
 
 /// <summary>
 /// Notes a leader that has always been far from the other members. Nothing is degraded, but writes would be faster with another leader.

@@ -1,14 +1,15 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Probing.Optional;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Network;
 
-// Causes for an endpoint that is unreachable, unresponsive or configured with the wrong address.
-internal static partial class EndpointCauses
+/// <summary>Causes for a member that its clients or its peers cannot reach.</summary>
+internal static class NetworkCauses
 {
     public static readonly Cause DnsServerUnresponsive =
         new("name_server_silent", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Dns)
@@ -35,44 +36,6 @@ internal static partial class EndpointCauses
                 && (endpoint.IsResponding || IsAliveForPeers(endpoint, cluster) || !IsKnownMemberAddress(endpoint.Probes, cluster)),
         };
 
-    public static readonly Cause WrongScheme =
-        new("wrong_scheme", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
-        {
-            RequiredEvidence = "The TLS handshake shows the other scheme, or the endpoint has closed every connection.",
-            PresentTense = "is configured with the wrong scheme (http or https)",
-            PastTense = "was configured with the wrong scheme (http or https)",
-            ShortText = "wrong scheme",
-            State = EndpointState.Unreachable,
-            Kind = CauseKind.ExporterSide,
-            // The kind is unknown if the endpoint has never responded.
-            Condition = static (endpoint, _) => HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse)
-                && endpoint.Probes.Kind is null,
-        };
-
-    public static readonly Cause TlsSchemeMismatch = WrongScheme with
-    {
-        State = EndpointState.TlsError,
-        Condition = WhenProblemIs(ConnectionProblem.TlsRequired, ConnectionProblem.PlaintextRequired),
-    };
-
-    public static readonly Cause TlsPeerNotEtcd =
-        new("not_etcd", AlertCatalog.EndpointDown, RemediationAction.Reconfigure, RemediationTarget.Configuration)
-        {
-            RequiredEvidence = "The response is not from etcd.",
-            PresentTense = "is not an etcd client port",
-            PastTense = "was not an etcd client port",
-            ShortText = "not etcd",
-            State = EndpointState.TlsError,
-            Kind = CauseKind.ExporterSide,
-            Condition = WhenProblemIs(ConnectionProblem.NotEtcd),
-        };
-
-    public static readonly Cause NotEtcd = TlsPeerNotEtcd with
-    {
-        State = EndpointState.Unknown,
-        Condition = WhenProblemIs(ConnectionProblem.NotEtcd),
-    };
-
     // The member responds to its peers but not to clients, so a restart would not help.
     public static readonly Cause PartitionedFromClients =
         new("cut_from_clients", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
@@ -95,46 +58,6 @@ internal static partial class EndpointCauses
             endpoint.Probes.LastMemberId is not null && !endpoint.MayBeStarting && IsAliveForPeers(endpoint, cluster),
     };
 
-    public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
-    {
-        RequiredEvidence = "The node refuses the connection, or an address that is known to work has no DNS record, as for a stopped pod.",
-        PresentTense = "is down",
-        PastTense = "was down",
-        ShortText = "down",
-        State = EndpointState.Unreachable,
-        Condition = static (endpoint, cluster) =>
-            HasProblem(endpoint, ConnectionProblem.ConnectionRefused, ConnectionProblem.HostNotFound) && !IsUnlisted(endpoint, cluster),
-        StepRunbook = Cause.StartupRunbook,
-    };
-
-    public static readonly Cause DownAfterDiskStall =
-        new("down_after_disk_stall", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Disk)
-        {
-            RequiredEvidence = "The member went down during a confirmed disk stall and has not been usable since.",
-            PresentTense = "is down after its disk stalled",
-            PastTense = "was down after its disk stalled",
-            StartsMember = true,
-            ShortText = "down",
-            State = EndpointState.Unreachable,
-            Condition = static (endpoint, _) => endpoint.Probes.NewConnectionError is null || IsRefusing(endpoint),
-            ContextCondition = static context => context.Memory.StalledDisks.ContainsKey(context.Endpoint.Label),
-        };
-
-    // Starting the member would fail.
-    public static readonly Cause DownWithFullDisk =
-        new("down_with_full_disk", AlertCatalog.EndpointDown, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
-        {
-            RequiredEvidence = "A member on the exporter's node is down, and the file system of disk.path is full.",
-            PresentTense = "is down, and its disk is full",
-            PastTense = "was down, and its disk was full",
-            StartsMember = true,
-            ShortText = "down",
-            State = EndpointState.Unreachable,
-            Condition = static (endpoint, _) => endpoint.Probes.Address.IsLoopback
-                && (IsRefusing(endpoint) || endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }),
-            ContextCondition = static context => context.ExporterFindings.Any(finding => finding.Cause == LatentCauses.DiskFull),
-        };
-
     public static readonly Cause NotAcceptingConnections =
         new("closed_to_new_clients", AlertCatalog.EndpointDown, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
         {
@@ -154,31 +77,19 @@ internal static partial class EndpointCauses
         State = EndpointState.Unreachable,
     };
 
-    // Without peer traffic samples, a hung process, a member that is waiting for quorum and a broken network path look the same.
-    public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Investigate)
-    {
-        PresentTense = "is unresponsive",
-        PastTense = "was unresponsive",
-        State = EndpointState.Unresponsive,
-        Symptom = SymptomKind.BriefOutage,
-        StepRunbook = Cause.StartupRunbook,
-    };
-
-    public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
-    {
-        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything, or its metrics or peer port has also stopped responding.",
-        PresentTense = "is unresponsive (its process is likely paused or hung)",
-        PastTense = "was unresponsive (its process was likely paused or hung)",
-        State = EndpointState.Unresponsive,
-        Condition = IsProcessHung,
-    };
-
-    public static readonly Cause LargePacketsLost =
-        new("large_packets_lost", AlertCatalog.LargePacketsLost, RemediationAction.RestoreConnectivity, RemediationTarget.ClientNetwork)
+    public static readonly Cause PartitionedFromPeers =
+        new("cut_from_peers", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.PeerNetwork)
         {
-            RequiredEvidence = "Requests with 4 KiB values fail while small ones succeed.",
-            PresentTense = "is unreachable for large packets",
-            PastTense = "was unreachable for large packets",
+            RequiredEvidence = "A quorum has a leader, and the member's metrics show no heartbeats from it.",
+            PresentTense = "has no leader",
+            PastTense = "had no leader",
+            State = EndpointState.NoLeader,
+            Specificity = Specificity.Vague,
+            Condition = static (endpoint, cluster) => cluster.View is { HasLeader: true, Leader: { } leader }
+                && endpoint.Probes.Storage?.Samples is [var previous, var current]
+                && !current.HasReceivedHeartbeatsSince(previous, leader.MemberId),
+            Symptom = SymptomKind.BriefOutage,
+            OtherAlerts = [AlertCatalog.TermDivergence],
         };
 
     /// <summary>
@@ -213,30 +124,4 @@ internal static partial class EndpointCauses
     /// <summary>Whether a member has responded with this endpoint's scheme, here or at another endpoint.</summary>
     private static bool HasWorkingScheme(EndpointHealth endpoint, ClusterState cluster) =>
         cluster.Probes.Endpoints.Any(other => other.LastMemberId is not null && other.Address.IsTls == endpoint.Probes.Address.IsTls);
-
-    /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
-    private static bool IsAliveForPeers(EndpointHealth endpoint, ClusterState cluster) =>
-        cluster.PeerTraffic?.IsAlive(endpoint, PeerTrafficSamples.FindSender(endpoint, cluster)) == true;
-
-    private static Func<EndpointHealth, ClusterState, bool> WhenProblemIs(params ConnectionProblem[] problems) =>
-        (endpoint, _) => HasProblem(endpoint, problems);
-
-    public static bool HasProblem(EndpointHealth endpoint, params ConnectionProblem[] problems) =>
-        GetLatestFailures(endpoint).Select(last => last.Problem).Append(endpoint.Probes.NewConnectionError?.Problem)
-            .Any(observed => observed is { } problem && problems.Contains(problem));
-
-    private static IEnumerable<ProbeResult> GetLatestFailures(EndpointHealth endpoint) =>
-        endpoint.Probes.Operations.Select(operation => operation.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
-
-    private static bool IsProcessHung(EndpointHealth endpoint, ClusterState cluster)
-    {
-        var probes = endpoint.Probes;
-        if (probes.AcceptsConnections != true || probes.HasLateResponses || probes.Process is { IsRunning: true })
-        {
-            return false;
-        }
-
-        var hasStoppedPeerTraffic = !endpoint.MayBeStarting && cluster.PeerTraffic?.IsAlive(endpoint) == false;
-        return hasStoppedPeerTraffic || probes.Process is { HasStoppedResponding: true };
-    }
 }

@@ -1,8 +1,9 @@
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Network;
 
 /// <summary>The round-trip time that one member has measured to another within its window.</summary>
 internal sealed record PeerLink(ulong From, ulong To, LatencyHistogram Latency)

@@ -1,13 +1,17 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Diagnostics.Degradation;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.WindowFindings;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Network;
 
-// A network between the members that delays or drops messages, or cannot carry them all.
-internal static partial class DegradationCauses
+/// <summary>A network between the members that delays or drops messages, or cannot carry them all.</summary>
+internal static class PeerNetworkSearch
 {
     /// <summary>Applies that take less of a member's time than this delay too few probes to matter.</summary>
     private const double MinStalledApplyShare = 0.05;
@@ -23,23 +27,23 @@ internal static partial class DegradationCauses
     };
 
     /// <summary>Finds the members whose own link is at fault.</summary>
-    private static IEnumerable<DegradationEvidence> FindSlowPeerLink(ClusterWindow window)
+    public static IEnumerable<DegradationEvidence> FindSlowPeerLink(ClusterWindow window)
     {
         var links = FindSlowLinks(window);
         return
             from member in window.Members
             let figure = DescribeRoundTrips(member, links, window) ?? DescribeSlowReads(member, window)
-            where figure is not null && !MayWaitForCpu(member, window) && !IsSlowToApply(member, window)
+            where figure is not null && !CpuEvidence.MayWaitForCpu(member, window) && !IsSlowToApply(member, window)
             let finding = CreateLinkFinding(member, [member], figure)
             let latency = GetLinkLatency(member, links)
-            select new DegradationEvidence(AddClientWork(finding, window, IsWriteVolume), latency) { ShowsImpact = true };
+            select new DegradationEvidence(ClientWork.AddTo(finding, window, ClientWork.IsWriteVolume), latency) { ShowsImpact = true };
     }
 
     /// <summary>
     /// Finds the remaining slow links, such as those of a member whose clients' link is slow too. Members that all lack CPU look the same,
     /// and none of them stands out, so each must serve its metrics far faster than a round trip.
     /// </summary>
-    private static IEnumerable<DegradationEvidence> FindSlowPeerNetwork(ClusterWindow window)
+    public static IEnumerable<DegradationEvidence> FindSlowPeerNetwork(ClusterWindow window)
     {
         var links = FindSlowLinks(window);
         var members = window.Members.Where(member => links.Exists(link => link.Connects(member.Endpoint.LastMemberId))).ToList();
@@ -57,9 +61,39 @@ internal static partial class DegradationCauses
             yield return new(finding, members.Max(m => GetLinkLatency(m, links))) { ShowsImpact = true };
         }
 
-        bool MayLackCpu(MemberWindow member) => MayBeCpuDelay(links[0].RoundTrip, member, window)
+        bool MayLackCpu(MemberWindow member) => CpuEvidence.MayBeCpuDelay(links[0].RoundTrip, member, window)
             || (member is { Metrics.ResponseTime: { } response, FastestRead: { } distance }
                 && PeerLink.OutlierFactor * (response - distance.AtLeast(member.Metrics.NetworkDelay)) > links[0].RoundTrip);
+    }
+
+    /// <summary>
+    /// Returns the common member if two others have measured the delay to it. The members record at different times, so its own figures
+    /// may only be the first to show a delay on all links.
+    /// </summary>
+    public static MemberWindow? FindOnlySlowPeer(List<PeerLink> links, ClusterWindow window) =>
+        FindCommonMember(links, window) is { } suspect && window.Members.Count(member => member.Metrics.PeerRoundTrips.Any(peer =>
+            peer.PeerId == suspect.Endpoint.LastMemberId && peer.Latency.P99 >= LatencyLimits.DegradedPeerLink)) > 1
+            ? suspect
+            : null;
+
+    /// <summary>Returns the links that are much slower than usual. A cluster that spans regions is not degraded.</summary>
+    public static List<PeerLink> FindSlowLinks(ClusterWindow window)
+    {
+        var links = PeerLink.FindAll(window.State);
+        return links.FindAll(link => link.RoundTrip >= LatencyLimits.DegradedPeerLink
+            && link.RoundTrip >= PeerLink.OutlierFactor * GetUsual(link, window)
+            && 2 * PeerLink.OutlierFactor * link.RoundTrip >= links[0].RoundTrip);
+    }
+
+    public static IEnumerable<Finding> CheckPeerNetwork(List<EndpointHealth> members, ClusterState state, Thresholds thresholds)
+    {
+        if (members.Exists(member => member.Probes.Metrics!.PeerRoundTrips.Any(peer => thresholds.EvaluatePeerRoundTrip(peer) is not null))
+            && PeerLink.FindAll(state).FindAll(link => thresholds.PeerRoundTrip.Evaluate(link.Latency) is not null) is { Count: > 0 } links)
+        {
+            yield return CreateLatencyNote(
+                AlertCatalog.PeerNetworkSlow, "the peer round-trip time is high", PeerLink.Format(links, state),
+                thresholds.PeerRoundTrip, members);
+        }
     }
 
     /// <summary>
@@ -81,25 +115,6 @@ internal static partial class DegradationCauses
     /// <summary>Returns the member at one end of all links, or null if there is none or only one link.</summary>
     private static MemberWindow? FindCommonMember(List<PeerLink> links, ClusterWindow window) =>
         window.Members.FirstOrDefault(member => links.Count > 1 && links.TrueForAll(link => link.Connects(member.Endpoint.LastMemberId)));
-
-    /// <summary>
-    /// Returns the common member if two others have measured the delay to it. The members record at different times, so its own figures
-    /// may only be the first to show a delay on all links.
-    /// </summary>
-    private static MemberWindow? FindOnlySlowPeer(List<PeerLink> links, ClusterWindow window) =>
-        FindCommonMember(links, window) is { } suspect && window.Members.Count(member => member.Metrics.PeerRoundTrips.Any(peer =>
-            peer.PeerId == suspect.Endpoint.LastMemberId && peer.Latency.P99 >= LatencyLimits.DegradedPeerLink)) > 1
-            ? suspect
-            : null;
-
-    /// <summary>Returns the links that are much slower than usual. A cluster that spans regions is not degraded.</summary>
-    private static List<PeerLink> FindSlowLinks(ClusterWindow window)
-    {
-        var links = PeerLink.FindAll(window.State);
-        return links.FindAll(link => link.RoundTrip >= LatencyLimits.DegradedPeerLink
-            && link.RoundTrip >= PeerLink.OutlierFactor * GetUsual(link, window)
-            && 2 * PeerLink.OutlierFactor * link.RoundTrip >= links[0].RoundTrip);
-    }
 
     /// <summary>Returns the higher of the two ends' values. A member records zeros while it waits for its peer to start.</summary>
     private static TimeSpan GetUsual(PeerLink link, ClusterWindow window)
@@ -151,7 +166,7 @@ internal static partial class DegradationCauses
         var areOthersFast = PeerLink.OutlierFactor * leaderRead < delay
             && window.Members.All(other =>
                 other == member || PeerLink.OutlierFactor * other.SlowRequests.Count <= member.SlowRequests.Count);
-        var isFastAlone = PeerLink.OutlierFactor * localRead < delay && HasFastDisk(member, delay);
+        var isFastAlone = PeerLink.OutlierFactor * localRead < delay && DiskEvidence.HasFastDisk(member, delay);
         return areOthersFast && isFastAlone && member.Metrics.LeaderChanges is null or <= 1
             ? $"linearizable reads through it take up to {Format(reads.Max(read => read.Duration))} "
                 + $"(serializable reads: {Format(localRead)})"

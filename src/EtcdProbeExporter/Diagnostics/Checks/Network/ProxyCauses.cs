@@ -1,12 +1,15 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Network;
 
-// Causes for an endpoint that is a proxy or load balancer.
-internal static partial class EndpointCauses
+/// <summary>Causes for an endpoint that is a proxy or load balancer.</summary>
+internal static class ProxyCauses
 {
     // A proxy or load balancer fronts several members, so the behavior of one member cannot be attributed to the endpoint.
     public static readonly Cause ProxyPartlyUnresponsive = new("part_hangs", AlertCatalog.EndpointDown, RemediationAction.Investigate)
@@ -17,7 +20,7 @@ internal static partial class EndpointCauses
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
         Kind = CauseKind.BehindProxy,
-        FormatEvidence = EndpointFindings.DescribeFailures,
+        FormatEvidence = StallMessages.DescribeFailures,
     };
 
     public static readonly Cause ProxyWritesPartlyStalled = ProxyPartlyUnresponsive with
@@ -55,7 +58,4 @@ internal static partial class EndpointCauses
             HasProblem(endpoint, ConnectionProblem.NoBackend)
                 || (HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse) && endpoint.Probes.Kind != EndpointKind.Member),
     };
-
-    /// <summary>Whether the endpoint may front several members.</summary>
-    public static bool IsProxyOrGateway(EndpointHealth endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
 }

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Releases;
 
 /// <summary>The kind of problem that a release note describes.</summary>
 internal enum ReleaseNoteKind

@@ -1,9 +1,10 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Releases;
 
 /// <summary>The etcd release of each member that reports a valid version.</summary>
 internal sealed record RunningReleases(IReadOnlyList<RunningRelease> Members)

@@ -1,14 +1,26 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Space;
 
 /// <summary>Reports low free space on the file system of <c>disk.path</c>, using the thresholds of EtcdDiskSpaceLow.</summary>
 internal static class DiskSpaceFinding
 {
     /// <summary>etcd needs a few inodes for its next WAL segment and snapshot.</summary>
     private const int MinFreeInodes = 8;
+
+    public static readonly Cause DiskSpaceLow =
+        new("disk_space_low", AlertCatalog.DiskSpaceLowTicket, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "The file system of disk.path is running out of space or inodes.",
+        };
+
+    public static readonly Cause DiskFull =
+        new("disk_full", AlertCatalog.DiskSpaceLowPage, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "The file system of disk.path is almost full.",
+        };
 
     /// <summary>Returns the finding, or null if there is enough space or the free space is unknown.</summary>
     public static Finding? Evaluate(DiskSnapshot disk, Thresholds thresholds)
@@ -22,8 +34,8 @@ internal static class DiskSpaceFinding
 
         // A large disk can be below the critical ratio and still have room for etcd, so only the absolute limits mean full.
         var isFull = space.FreeBytes < page.Bytes || space.Inodes is { Free: < MinFreeInodes };
-        var lowSpace = IsBelow(page) ? LatentCauses.DiskSpaceLow with { Alert = AlertCatalog.DiskSpaceLowPage } : LatentCauses.DiskSpaceLow;
-        var cause = isFull ? LatentCauses.DiskFull : lowSpace;
+        var cause = isFull ? DiskFull : DiskSpaceLow;
+        var alert = IsBelow(page) ? AlertCatalog.DiskSpaceLowPage : cause.Alert;
         var summary = $"the disk on the exporter's node ({disk.DirectoryPath}) is {(isFull ? "almost full" : "running out of space")}";
         var evidence = $"{DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free";
         if (space.Inodes is { } inodes && inodes.Free < inodes.Total * ticket.Ratio)
@@ -31,7 +43,7 @@ internal static class DiskSpaceFinding
             evidence += $", {inodes.Free} of {inodes.Total} inodes free";
         }
 
-        return Finding.Create(cause, null, summary, evidence);
+        return Finding.Create(cause, null, summary, evidence) with { Alert = alert, Level = alert.Severity };
 
         bool IsBelow((double Ratio, double Bytes) threshold) =>
             space.FreeBytes < Math.Max(threshold.Bytes, space.TotalBytes * threshold.Ratio)

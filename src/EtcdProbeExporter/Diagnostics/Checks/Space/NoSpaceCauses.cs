@@ -1,12 +1,19 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics.Causes;
+namespace EtcdProbeExporter.Diagnostics.Checks.Space;
 
-// Causes for the NOSPACE and CORRUPT alarms, and for data that differs between members.
-internal static partial class EndpointCauses
+/// <summary>Causes for the NOSPACE alarm.</summary>
+internal static class NoSpaceCauses
 {
+    /// <summary>The step for <see cref="NoSpaceElsewhere"/>. Only the member that raised the alarm may be unknown.</summary>
+    public const string FindFullMemberStep =
+        "Find the member whose database is full: compare each member's size with its quota. "
+        + "Disarm the alarm once all are below their quota.";
+
     /// <summary>A fuller database would soon raise the NOSPACE alarm again.</summary>
     private const double MaxQuotaRatioToDisarm = 0.8;
 
@@ -21,11 +28,8 @@ internal static partial class EndpointCauses
             PastTense = "still reported a disarmed alarm",
             State = EndpointState.NoSpace,
             Condition = HasStaleAlarm,
-            FormatEvidence = EndpointFindings.DescribeFailures,
+            FormatEvidence = StallMessages.DescribeFailures,
         };
-
-    public static readonly Cause StaleCorruptAlarm =
-        StaleNoSpaceAlarm with { Alert = AlertCatalog.AlarmCorrupt, State = EndpointState.Corrupt };
 
     // The state persists until the endpoint's probes have been repeated, which is one interval later.
     public static readonly Cause NoSpaceAlarmDisarmed = new("alarm_disarmed", AlertCatalog.AlarmNoSpace, RemediationAction.Wait)
@@ -37,11 +41,8 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Consequence,
         Symptom = SymptomKind.Failure,
         Condition = WasAlarmDisarmed,
-        FormatEvidence = EndpointFindings.DescribeFailures,
+        FormatEvidence = StallMessages.DescribeFailures,
     };
-
-    public static readonly Cause CorruptAlarmDisarmed =
-        NoSpaceAlarmDisarmed with { Alert = AlertCatalog.AlarmCorrupt, State = EndpointState.Corrupt };
 
     // The alarm outlasts a defragmentation and a restart with a larger quota.
     public static readonly Cause SpaceAvailable =
@@ -54,7 +55,7 @@ internal static partial class EndpointCauses
             Specificity = Specificity.Vague,
             StopsWrites = true,
             Condition = static (_, cluster) => IsSpaceAvailable(cluster),
-            FormatEvidence = static (endpoint, _) => EndpointFindings.DescribeDatabaseSize(endpoint.Probes),
+            FormatEvidence = static (endpoint, _) => QuotaFindings.DescribeDatabaseSize(endpoint.Probes),
         };
 
     // One member's alarm makes all members reject writes.
@@ -66,7 +67,7 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Vague,
         StopsWrites = true,
         Condition = static (endpoint, _) => HasRoom(endpoint.Probes) == true,
-        FormatEvidence = static (endpoint, _) => EndpointFindings.DescribeDatabaseSize(endpoint.Probes),
+        FormatEvidence = static (endpoint, _) => QuotaFindings.DescribeDatabaseSize(endpoint.Probes),
     };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.ReclaimSpace, RemediationTarget.DatabaseSpace)
@@ -87,7 +88,7 @@ internal static partial class EndpointCauses
         PastTense = "was out of database space, and had a smaller quota than other members",
         Condition = static (endpoint, cluster) => HasRoom(endpoint.Probes) == false
             && endpoint.Probes.Status?.DbSize < FindLargestQuota(cluster) * MaxQuotaRatioToDisarm,
-        FormatEvidence = static (endpoint, cluster) => $"{EndpointFindings.DescribeDatabaseSize(endpoint.Probes)}; "
+        FormatEvidence = static (endpoint, cluster) => $"{QuotaFindings.DescribeDatabaseSize(endpoint.Probes)}; "
             + $"the largest quota is {DisplayFormat.FormatBytes(FindLargestQuota(cluster)!.Value)}",
     };
 
@@ -98,53 +99,6 @@ internal static partial class EndpointCauses
         RequiredEvidence = "A NOSPACE alarm, and less than 80% of the quota is in use.",
         Condition = static (endpoint, _) => HasRoomAfterDefragmentation(endpoint.Probes),
     };
-
-    public static readonly Cause CorruptAlarmWithHashMismatch =
-        new("data_differ", AlertCatalog.AlarmCorrupt, RemediationAction.Replace, RemediationTarget.Member)
-        {
-            RequiredEvidence = "The hash of this member differs from that of a majority at the same revision.",
-            PresentTense = "has data that differs from the other members",
-            PastTense = "had data that differed from the other members",
-            State = EndpointState.Corrupt,
-            StopsWrites = true,
-            Kind = CauseKind.Data,
-            OtherAlerts = [AlertCatalog.ConsistencyViolation],
-            Condition = HasHashMismatch,
-            StepRunbook = Cause.StartupRunbook,
-        };
-
-    public static readonly Cause HashMismatchWithoutAlarm = CorruptAlarmWithHashMismatch with
-    {
-        Alert = AlertCatalog.ConsistencyViolation,
-        State = null,
-        StopsWrites = false,
-    };
-
-    // The kind is not Data, because the hashes show that the members agree. This alarm therefore holds back no other step.
-    public static readonly Cause CorruptAlarmWithMatchingHashes =
-        new("data_agree", AlertCatalog.AlarmCorrupt, RemediationAction.Disarm, RemediationTarget.Alarm)
-        {
-            RequiredEvidence = "A CORRUPT alarm, and the hashes of all voting members match.",
-            PresentTense = "has a CORRUPT alarm, although the data of all members matches",
-            PastTense = "had a CORRUPT alarm, although the data of all members matched",
-            State = EndpointState.Corrupt,
-            StopsWrites = true,
-            Condition = static (_, cluster) => cluster.HashComparison is { AllMatch: true, MemberCount: var compared }
-                && compared == cluster.View.Voters?.Count,
-        };
-
-    public static readonly Cause CorruptAlarm = new("corrupt", AlertCatalog.AlarmCorrupt, RemediationAction.Investigate)
-    {
-        PresentTense = "has a CORRUPT alarm",
-        PastTense = "had a CORRUPT alarm",
-        State = EndpointState.Corrupt,
-        StopsWrites = true,
-        Kind = CauseKind.Data,
-    };
-
-    /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>
-    public static bool HasHashMismatch(EndpointHealth endpoint, ClusterState cluster) =>
-        cluster.HashComparison?.DifferingEndpoints.Contains(endpoint.Label) == true;
 
     /// <summary>Returns whether the member's database is well below its quota, or null if the size or the quota is unknown.</summary>
     private static bool? HasRoom(EndpointSnapshot probes) =>

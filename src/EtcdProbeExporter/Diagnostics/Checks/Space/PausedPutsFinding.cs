@@ -1,8 +1,9 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Diagnostics;
+namespace EtcdProbeExporter.Diagnostics.Checks.Space;
 
 /// <summary>Reports that <see cref="WritePolicy"/> has paused puts. Clients are not affected, so this is only a notice.</summary>
 internal static class PausedPutsFinding

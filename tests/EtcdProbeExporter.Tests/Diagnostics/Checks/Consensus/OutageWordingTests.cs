@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -9,7 +10,7 @@ using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Consensus;
 
 /// <summary>Tests that the description of an outage does not rest on results from before it.</summary>
 public sealed class OutageWordingTests
@@ -21,7 +22,7 @@ public sealed class OutageWordingTests
     {
         var state = CreateWritable(3, SentAt(Running(1), succeededAt), SentAt(Refusing(2), 10), SentAt(Refusing(3), 10));
 
-        QuorumMessages.CheckFailureTolerance(state).Single().Evidence.Should().StartWith(evidence);
+        QuorumMessages.CheckFailureTolerance(state, CauseCatalog.Find).Single().Evidence.Should().StartWith(evidence);
     }
 
     [Theory]
@@ -76,7 +77,7 @@ public sealed class OutageWordingTests
         var view = ClusterView.Create(state.Endpoints, new ClusterViewContext { MemberList = TestMembers.MemberList(3) });
 
         view.FailureTolerance.Should().Be(tolerance);
-        QuorumMessages.DescribeQuorumLoss(state with { View = view }).Should().Contain(advice);
+        QuorumMessages.DescribeQuorumLoss(state with { View = view }, CauseCatalog.Find).Should().Contain(advice);
     }
 
     [Fact]

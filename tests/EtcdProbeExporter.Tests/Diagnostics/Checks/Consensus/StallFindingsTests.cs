@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
@@ -10,7 +10,7 @@ using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Consensus;
 
 /// <summary>Tests that the findings distinguish members that are stalled, are slow or deliver no watch events.</summary>
 public sealed class StallFindingsTests
@@ -43,7 +43,7 @@ public sealed class StallFindingsTests
         var state = CreateStalledCluster(StallLocation.Undetermined, PutAndGetTimeouts);
         var rejoined = state.Endpoints[0] with { PreviousState = EndpointState.NoLeader, StateDuration = TimeSpan.FromSeconds(seconds) };
 
-        EndpointCauses.Find(new(rejoined, state, DiagnosisMemory.None, []))!.Name.Should().Be(cause);
+        CauseCatalog.Find(new(rejoined, state))!.Name.Should().Be(cause);
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class StallFindingsTests
         var probes = state.Endpoints[0].Probes;
         var pending = probes with { Operations = [new(ProbeOperation.Put, null, null, TimeSpan.Zero), .. probes.Operations.Skip(1)] };
 
-        EndpointCauses.Find(new(new EndpointHealth(pending, EndpointState.Unknown), state, DiagnosisMemory.None, []))!.Action
+        CauseCatalog.Find(new(new EndpointHealth(pending, EndpointState.Unknown), state))!.Action
             .Should().Be(RemediationAction.Wait);
     }
 

@@ -1,10 +1,12 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common.Files;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Data;
 
 public sealed class BackupFindingsTests
 {
@@ -38,9 +40,9 @@ public sealed class BackupFindingsTests
 
         (missing.Level, missing.Runbook, missing.Cause!.Name).Should().Be((Severity.Warning, "EtcdBackupOld", "backup_old"));
         missing.Text.Should().Mention("no backup", "/b/*.db");
-        unknown.Step!.Cause.Name.Should().Be("not_listed");
+        unknown.Cause!.Name.Should().Be("not_listed");
         unknown.Text.Should().Mention("/b/*.db", "no such directory");
-        unknown.StepText.Should().Mention("prod");
+        StepAdvisor.Advise(unknown, TestClusters.Healthy())!.Text.Should().Mention("prod");
         unknown.IsFault.Should().BeFalse("clients are not affected");
     }
 

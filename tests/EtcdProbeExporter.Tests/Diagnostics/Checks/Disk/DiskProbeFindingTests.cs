@@ -1,8 +1,9 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Probing.Optional;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Disk;
 
 public sealed class DiskProbeFindingTests
 {

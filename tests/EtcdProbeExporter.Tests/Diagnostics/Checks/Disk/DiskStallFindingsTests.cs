@@ -1,9 +1,10 @@
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Tests.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Reports;
-using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Disk;
 
 /// <summary>Tests that the status page and <c>check</c> show the stalls that the alerts count, among a busy member's fast fsyncs.</summary>
 public sealed class DiskStallFindingsTests
@@ -34,13 +35,13 @@ public sealed class DiskStallFindingsTests
     [InlineData(30, false, false)]
     public void Check_between_two_stalls_notes_those_since_etcd_started(int count, bool isCheck, bool isNoted)
     {
-        var metrics = LastMinute(length: 2.5, count: 0) with { TotalWalFsync = Disk((0.003, 20_000), (2.5, count)), Uptime = Seconds(600) };
+        var metrics = LastMinute(length: 2.5, count: 0) with { TotalWalFsync = TestMemberMetrics.Disk((0.003, 20_000), (2.5, count)), Uptime = Seconds(600) };
 
         GetNotes(metrics, isCheck: isCheck).Should().HaveCount(isNoted ? 1 : 0);
     }
 
     private static MemberMetricsSummary LastMinute(double length, int count) =>
-        new() { Window = Seconds(60), WalFsync = Disk((0.003, 2000), (length, count)) };
+        new() { Window = Seconds(60), WalFsync = TestMemberMetrics.Disk((0.003, 2000), (length, count)) };
 
     private static List<string> GetNotes(MemberMetricsSummary metrics, Thresholds? thresholds = null, bool isCheck = false)
     {

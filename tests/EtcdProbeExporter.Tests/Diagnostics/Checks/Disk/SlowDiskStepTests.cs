@@ -2,11 +2,12 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedCluster;
-using static EtcdProbeExporter.Tests.Diagnostics.Degradation.SimulatedMember;
+using EtcdProbeExporter.Tests.Etcd.Sampling;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
+using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Degradation;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Disk;
 
 /// <summary>Tests that the step for a slow disk begins with the quickest relief. m1 is the leader.</summary>
 public sealed class SlowDiskStepTests
@@ -77,8 +78,8 @@ public sealed class SlowDiskStepTests
             Metrics = Healthy.Metrics with { PeerRoundTrips = [new PeerRoundTrip(3, Peer((roundTrip, 4)), false)] },
         };
 
-        new SimulatedCluster(leader, Healthy, Healthy).Run(60, leader, Fsyncs(0.1), Healthy)[^1].Findings
-            .Should().Contain(finding => finding.IsDegradation).Which.StepText.Should().Match(step);
+        new SimulatedCluster(leader, Healthy, Healthy).Run(60, leader, Fsyncs(0.1), Healthy)[^1]
+            .GetSingleStep(finding => finding.IsDegradation).Text.Should().Match(step);
     }
 
     [Theory]
@@ -123,7 +124,7 @@ public sealed class SlowDiskStepTests
     [InlineData(2)]
     public void Voter_whose_disk_stalls_does_not_take_over(double stall)
     {
-        var stalling = Healthy with { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 10_000), (stall, 1)) } };
+        var stalling = Healthy with { Metrics = Healthy.Metrics with { WalFsync = TestMemberMetrics.Disk((0.001, 10_000), (stall, 1)) } };
 
         GetStep(Fsyncs(0.1), stalling, Healthy).Should().StartWith("Transfer leadership to m3 ");
     }
@@ -136,8 +137,8 @@ public sealed class SlowDiskStepTests
     {
         var metrics = Healthy.Metrics with
         {
-            WalFsync = Disk((usual, 100), (1.5, 5)),
-            RecentWalFsync = Disk((recent, 8), (1.5, 1)),
+            WalFsync = TestMemberMetrics.Disk((usual, 100), (1.5, 5)),
+            RecentWalFsync = TestMemberMetrics.Disk((recent, 8), (1.5, 1)),
             HasRecurringLongFsyncs = true,
         };
 
@@ -177,7 +178,7 @@ public sealed class SlowDiskStepTests
     [Fact]
     public void One_outlier_of_a_slow_leader_does_not_send_work_to_followers_that_stall()
     {
-        var leader = Fsyncs(0.06) with { Metrics = WithFsyncs(0.06) with { WalFsync = Disk((0.06, 800), (0.15, 1)) } };
+        var leader = Fsyncs(0.06) with { Metrics = WithFsyncs(0.06) with { WalFsync = TestMemberMetrics.Disk((0.06, 800), (0.15, 1)) } };
 
         GetStep(leader, BusyWithStalls(0.9, count: 6), BusyWithStalls(0.9, count: 6)).Should().StartWith("Reduce other I/O ");
     }
@@ -191,9 +192,9 @@ public sealed class SlowDiskStepTests
     {
         var between = Healthy.Metrics with
         {
-            WalFsync = Disk((0.003, 1000), (0.3, 40)),
-            RecentWalFsync = Disk((0.003, 100), (0.3, 4)),
-            BackendCommit = Disk((0.006, 300), (0.6, 15)),
+            WalFsync = TestMemberMetrics.Disk((0.003, 1000), (0.3, 40)),
+            RecentWalFsync = TestMemberMetrics.Disk((0.003, 100), (0.3, 4)),
+            BackendCommit = TestMemberMetrics.Disk((0.006, 300), (0.6, 15)),
         };
         var step = GetStep(Fsyncs(0.3), Healthy, Healthy);
 
@@ -205,14 +206,18 @@ public sealed class SlowDiskStepTests
     {
         var rejecting = Healthy with { State = EndpointState.TlsError, Metrics = new MemberMetricsSummary() };
 
-        _cluster.Run(60, Fsyncs(0.8), Healthy, rejecting)[^1].Findings
-            .Should().Contain(finding => finding.StepText.Mentions("majority", "transfer leadership"));
+        _cluster.Run(60, Fsyncs(0.8), Healthy, rejecting)[^1].GetStepTexts()
+            .Should().Contain(step => step.Mentions("majority", "transfer leadership"));
     }
 
     [Fact]
     public void Two_short_stalls_of_a_busy_member_are_not_critical()
     {
-        var metrics = Healthy.Metrics with { WalFsync = Disk((0.003, 2000), (0.6, 2)), RecentWalFsync = Disk((0.003, 200), (0.6, 1)) };
+        var metrics = Healthy.Metrics with
+        {
+            WalFsync = TestMemberMetrics.Disk((0.003, 2000), (0.6, 2)),
+            RecentWalFsync = TestMemberMetrics.Disk((0.003, 200), (0.6, 1)),
+        };
 
         _cluster.Run(10, Healthy with { Metrics = metrics }, Healthy, Healthy).Should().OnlyContain(diagnosis => diagnosis.IsHealthy);
     }
@@ -246,7 +251,11 @@ public sealed class SlowDiskStepTests
     public void Doubt_about_pauses_ends_with_clearly_slow_fsyncs_even_if_the_other_disks_are_unknown()
     {
         var unknown = Healthy with { Metrics = new MemberMetricsSummary() };
-        var someSlow = Healthy.Metrics with { WalFsync = Disk((0.003, 200), (0.1, 10)), RecentWalFsync = Disk((0.003, 40), (0.1, 4)) };
+        var someSlow = Healthy.Metrics with
+        {
+            WalFsync = TestMemberMetrics.Disk((0.003, 200), (0.1, 10)),
+            RecentWalFsync = TestMemberMetrics.Disk((0.003, 40), (0.1, 4)),
+        };
         GetStep(Fsyncs(0) with { Metrics = someSlow }, unknown, unknown).Should().Contain("a process that pauses");
 
         GetStep(Fsyncs(0.7), unknown, unknown).Should().Contain("Reduce other I/O");
@@ -305,16 +314,25 @@ public sealed class SlowDiskStepTests
 
     private static SimulatedMember Stalls(double seconds, double usual) => new(0.5)
     {
-        Metrics = Healthy.Metrics with { WalFsync = Disk((usual, 100), (seconds, 8)), RecentWalFsync = Disk((usual, 20), (seconds, 2)) },
+        Metrics = Healthy.Metrics with
+        {
+            WalFsync = TestMemberMetrics.Disk((usual, 100), (seconds, 8)),
+            RecentWalFsync = TestMemberMetrics.Disk((usual, 20), (seconds, 2)),
+        },
     };
 
     /// <summary>The stalls are so few among the fsyncs that they barely raise the mean.</summary>
     private static SimulatedMember BusyWithStalls(double seconds, int count) =>
-        Healthy with { Metrics = Healthy.Metrics with { WalFsync = Disk((0.001, 3000), (seconds, count)) } };
+        Healthy with { Metrics = Healthy.Metrics with { WalFsync = TestMemberMetrics.Disk((0.001, 3000), (seconds, count)) } };
 
     private static SimulatedMember Commits(double seconds, double fsync = 0.001) => new(0.5)
     {
-        Metrics = WithFsyncs(fsync) with { BackendCommit = Disk((seconds, 20)), RecentBackendCommit = Disk((seconds, 4)), Deletes = 0 },
+        Metrics = WithFsyncs(fsync) with
+        {
+            BackendCommit = TestMemberMetrics.Disk((seconds, 20)),
+            RecentBackendCommit = TestMemberMetrics.Disk((seconds, 4)),
+            Deletes = 0,
+        },
     };
 
     private string GetStep(params SimulatedMember[] members) => _cluster.Run(60, members)[^1].FirstStep!.Text;

@@ -7,7 +7,7 @@ using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Exporter;
 
 /// <summary>Tests that no step asks for a setting that is already set or looks right.</summary>
 public sealed class ConfigurationStepTests

@@ -1,12 +1,13 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Consensus;
+using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Exporter;
 
 /// <summary>Tests the moment at which the only configured endpoint first responds.</summary>
 public sealed class UnseenClusterRecoveryTests
@@ -29,7 +30,7 @@ public sealed class UnseenClusterRecoveryTests
         var diagnosis = Diagnosis.Diagnose(state with { UsesDiscovery = true, Probes = probes });
 
         diagnosis.Findings.Any(f => f.Cause == ClusterCauses.WritesFailing).Should().Be(isOutage);
-        diagnosis.Findings.Should().NotContain(f => f.Cause == ClusterCauses.Unseen);
+        diagnosis.Findings.Should().NotContain(f => f.Cause == UnseenCluster.Unseen);
         diagnosis.IsWritable.Should().Be(isOutage ? false : null);
     }
 }

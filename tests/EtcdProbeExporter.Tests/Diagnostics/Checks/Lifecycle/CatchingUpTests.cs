@@ -8,7 +8,7 @@ using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics.Causes;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Lifecycle;
 
 /// <summary>Tests that catching up hides no other fault. m1 is the member in question, and m2 is the leader.</summary>
 public sealed class CatchingUpTests

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -10,7 +11,7 @@ using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Lifecycle;
 
 public sealed class UnreachableStepTests
 {
@@ -31,8 +32,8 @@ public sealed class UnreachableStepTests
 
     [Fact]
     public void Restarts_are_reported_next_to_the_alarm() =>
-        DiagnosisSequence.Sustain(WithExits(CreateFull(EndpointState.NoSpace), 3)).Findings.Should()
-            .Contain(finding => finding.StepText.Contains("liveness probe"));
+        DiagnosisSequence.Sustain(WithExits(CreateFull(EndpointState.NoSpace), 3)).GetStepTexts().Should()
+            .Contain(step => step.Contains("liveness probe"));
 
     [Fact]
     public void Load_balancer_that_is_down_is_not_called_a_member()
@@ -67,16 +68,16 @@ public sealed class UnreachableStepTests
         var leaderless = Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 0)));
         var state = TestClusters.CreateState([.. leaderless, Refusing(4) with { Kind = EndpointKind.Gateway }], writable: false);
 
-        Diagnosis.Diagnose(state).Findings.Select(finding => finding.StepText).Should().NotContainMatch("Start the proxy*");
+        Diagnosis.Diagnose(state).GetStepTexts().Should().NotContainMatch("Start the proxy*");
     }
 
     [Fact]
     public void Load_balancer_that_refuses_connections_is_not_blamed_on_the_listen_address_of_a_member()
     {
         var state = TestClusters.CreateState([Refusing(1) with { Kind = EndpointKind.Gateway }, Running(2), Running(3)]);
-        var context = new CauseContext(state.Endpoints[0], state, Diagnosis.Diagnose(state).Memory, []);
+        var context = new CauseContext(state.Endpoints[0], state);
 
-        UnreachableStep.Find(EndpointCauses.RefusingClients, context).Should().StartWith("Start the proxy or load balancer");
+        UnreachableStep.Find(StartupCauses.RefusingClients, context).Should().StartWith("Start the proxy or load balancer");
     }
 
     [Theory]

@@ -1,12 +1,12 @@
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Membership;
 
 /// <summary>Tests that adding a member is routine, and that the same symptoms are reported if they last.</summary>
 public sealed class JoiningMemberTests
@@ -26,7 +26,7 @@ public sealed class JoiningMemberTests
         Diagnose(endpoints, second: 11).Findings.Should().BeEmpty();
 
         var step = Diagnose(endpoints, second: 71).FirstStep!;
-        step.Cause.Should().Be(LatentCauses.MemberListsDiffer);
+        step.Cause.Should().Be(MembershipCauses.MemberListsDiffer);
         step.Text.Should().NotContain("configuration");
     }
 
@@ -38,7 +38,7 @@ public sealed class JoiningMemberTests
         var added = Diagnose(endpoints, second: 11);
 
         added.Findings.Should().NotContain(finding => finding.IsFault);
-        (added.FirstStep!.Cause, added.State.View.FailureTolerance).Should().Be((LatentCauses.NeverStarted, 0));
+        (added.FirstStep!.Cause, added.State.View.FailureTolerance).Should().Be((MembershipCauses.NeverStarted, 0));
         Diagnose(endpoints, second: 71).Findings.Should().Contain(finding => finding.IsFault);
     }
 

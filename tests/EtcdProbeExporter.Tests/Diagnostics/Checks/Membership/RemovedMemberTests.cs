@@ -1,11 +1,11 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Membership;
 
 public sealed class RemovedMemberTests
 {
@@ -68,7 +68,8 @@ public sealed class RemovedMemberTests
 
         var diagnosis = sequence.Next(DiagnosisSequence.At(WithRollback(state, secondsLater), 5 + secondsLater));
 
-        diagnosis.Findings.Where(finding => !finding.IsRollback).Select(finding => finding.NoticeAdvice ?? finding.StepText).Should()
+        diagnosis.Findings.Where(finding => !finding.IsRollback)
+            .Select(finding => finding.NoticeAdvice ?? diagnosis.GetStepText(finding)).Should()
             .NotBeEmpty().And.AllSatisfy(step => step.Should().StartWith("Do not start, add or replace"));
     }
 

@@ -1,9 +1,10 @@
-using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Tests.Reports;
 using static EtcdProbeExporter.Tests.Etcd.Sampling.TestMemberMetrics;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Network;
 
 /// <summary>Tests three members, of which m1 is the leader and equally far from the two followers.</summary>
 public sealed class DistantLeaderFindingTests

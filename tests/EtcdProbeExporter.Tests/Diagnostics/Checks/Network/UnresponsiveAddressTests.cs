@@ -2,7 +2,10 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Diagnostics.Advice;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
+using EtcdProbeExporter.Diagnostics.Checks.Network;
+using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probing;
@@ -10,7 +13,7 @@ using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
-namespace EtcdProbeExporter.Tests.Diagnostics;
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Network;
 
 /// <summary>Tests whether an address that does not respond is blamed on its member or on the exporter's configuration.</summary>
 public sealed class UnresponsiveAddressTests
@@ -94,7 +97,7 @@ public sealed class UnresponsiveAddressTests
         var diagnosis = Diagnosis.Diagnose(state);
 
         diagnosis.FirstStep!.Cause.Name.Should().Be("nobody_leads");
-        diagnosis.Findings.Should().Contain(finding => finding.Cause == EndpointCauses.DnsNameNotFound);
+        diagnosis.Findings.Should().Contain(finding => finding.Cause == NetworkCauses.DnsNameNotFound);
     }
 
     [Theory]
@@ -119,9 +122,9 @@ public sealed class UnresponsiveAddressTests
         var separate = CreateRunning(3) with { Source = EndpointSource.Discovered };
         var state = TestClusters.CreateState([CreateRunning(1), CreateRunning(2), separate]);
 
-        var step = FirstStep.FromFinding(Finding.CreateFault(EndpointCauses.ForeignCluster, "m3:2379", "is foreign"), state)!;
+        var step = StepAdvisor.Advise(Finding.CreateFault(MembershipCauses.ForeignCluster, "m3:2379", "is foreign"), state)!;
 
-        step.Action.Should().Be(EndpointCauses.ForeignCluster.Action, "the action ranks it before the advice to stop all writes");
+        step.Action.Should().Be(MembershipCauses.ForeignCluster.Action, "the action ranks it before the advice to stop all writes");
         step.Text.Should().Mention("keep clients");
     }
 
@@ -147,7 +150,7 @@ public sealed class UnresponsiveAddressTests
         };
         var state = TestClusters.CreateState([.. TestClusters.Healthy().Probes.Endpoints, connected, refusing]);
 
-        Diagnosis.Diagnose(state).Findings.Should().NotContain(finding => finding.StepText.Contains("configuration"));
+        Diagnosis.Diagnose(state).GetStepTexts().Should().NotContain(step => step.Contains("configuration"));
     }
 
     [Fact]

@@ -1,6 +1,4 @@
-using EtcdProbeExporter.Configuration.Settings;
-
-namespace EtcdProbeExporter.Configuration.Parsing;
+namespace EtcdProbeExporter.Parsing;
 
 /// <summary>
 /// The unparsed values from a configuration source, keyed by path, such as <c>clusters[0].probe.interval</c>. The configuration file
@@ -17,14 +15,14 @@ internal sealed class RawSettings(params IEnumerable<KeyValuePair<string, RawSet
     public RawSetting? this[string key] => _values.GetValueOrDefault(key) is { HasText: true } text ? text : null;
 
     /// <inheritdoc cref="this[string]"/>
-    public RawSetting? this[Setting setting] => this[setting.Name] is { } text ? setting.Parser.Redact(text) : null;
+    public RawSetting? this[ISetting setting] => this[setting.Name] is { } text ? setting.Parser.Redact(text) : null;
 
     public IEnumerable<KeyValuePair<string, RawSetting>> Scalars => _values.Where(pair => pair.Value.HasText);
 
     public void Add(string key, RawSetting raw) => _values[key] = raw;
 
     /// <summary>Reports and discards the values that the given settings cannot parse. Returns this instance.</summary>
-    public RawSettings DiscardInvalid(IEnumerable<Setting> settings, ConfigurationErrors errors)
+    public RawSettings DiscardInvalid(IEnumerable<ISetting> settings, ConfigurationErrors errors)
     {
         foreach (var setting in settings)
         {
@@ -35,7 +33,7 @@ internal sealed class RawSettings(params IEnumerable<KeyValuePair<string, RawSet
     }
 
     /// <summary>Discards a setting's values. Their keys remain, so that an invalid value is not also reported as missing.</summary>
-    public void Discard(Setting setting)
+    public void Discard(ISetting setting)
     {
         foreach (var key in _values.Keys.Where(key => GetRootKey(key) == setting.Name).ToList())
         {
@@ -69,7 +67,7 @@ internal sealed class RawSettings(params IEnumerable<KeyValuePair<string, RawSet
         : [.. _values.Keys.Where(key => key.StartsWith($"{list}[", StringComparison.Ordinal) && key.IndexOf(']') == key.Length - 1)];
 
     /// <summary>Gets the values of a setting. Only a repeatable setting can have more than one.</summary>
-    public IEnumerable<RawSetting> GetValues(Setting setting) =>
+    public IEnumerable<RawSetting> GetValues(ISetting setting) =>
         GetItemKeys(setting.Name).Select(key => this[key]).OfType<RawSetting>().Select(setting.Parser.Redact);
 
     /// <summary>Gets the values under a key, with paths relative to that key.</summary>

@@ -1,0 +1,71 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Checks.Space;
+using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+using static EtcdProbeExporter.Diagnostics.Checks.Evidence.EndpointConditions;
+
+namespace EtcdProbeExporter.Diagnostics.Checks.Lifecycle;
+
+/// <summary>Causes for a member whose process is down or unresponsive.</summary>
+internal static class ProcessCauses
+{
+    public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
+    {
+        RequiredEvidence = "The node refuses the connection, or an address that is known to work has no DNS record, as for a stopped pod.",
+        PresentTense = "is down",
+        PastTense = "was down",
+        ShortText = "down",
+        State = EndpointState.Unreachable,
+        Condition = static (endpoint, cluster) =>
+            HasProblem(endpoint, ConnectionProblem.ConnectionRefused, ConnectionProblem.HostNotFound) && !IsUnlisted(endpoint, cluster),
+        StepRunbook = Cause.StartupRunbook,
+    };
+
+    public static readonly Cause DownAfterDiskStall =
+        new("down_after_disk_stall", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "The member went down during a confirmed disk stall and has not been usable since.",
+            PresentTense = "is down after its disk stalled",
+            PastTense = "was down after its disk stalled",
+            StartsMember = true,
+            ShortText = "down",
+            State = EndpointState.Unreachable,
+            Condition = static (endpoint, _) => endpoint.Probes.NewConnectionError is null || IsRefusing(endpoint),
+            ContextCondition = static context => context.DiskStalledAt is not null,
+        };
+
+    // Starting the member would fail.
+    public static readonly Cause DownWithFullDisk =
+        new("down_with_full_disk", AlertCatalog.EndpointDown, RemediationAction.ReclaimSpace, RemediationTarget.Disk)
+        {
+            RequiredEvidence = "A member on the exporter's node is down, and the file system of disk.path is full.",
+            PresentTense = "is down, and its disk is full",
+            PastTense = "was down, and its disk was full",
+            StartsMember = true,
+            ShortText = "down",
+            State = EndpointState.Unreachable,
+            Condition = static (endpoint, _) => endpoint.Probes.Address.IsLoopback
+                && (IsRefusing(endpoint) || endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }),
+            ContextCondition = static context => context.ExporterFindings.Any(finding => finding.Cause == DiskSpaceFinding.DiskFull),
+        };
+
+    // Without peer traffic samples, a hung process, a member that is waiting for quorum and a broken network path look the same.
+    public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Investigate)
+    {
+        PresentTense = "is unresponsive",
+        PastTense = "was unresponsive",
+        State = EndpointState.Unresponsive,
+        Symptom = SymptomKind.BriefOutage,
+        StepRunbook = Cause.StartupRunbook,
+    };
+
+    public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
+    {
+        RequiredEvidence = "The node accepts connections, but neither clients nor peers receive anything, or its metrics or peer port has also stopped responding.",
+        PresentTense = "is unresponsive (its process is likely paused or hung)",
+        PastTense = "was unresponsive (its process was likely paused or hung)",
+        State = EndpointState.Unresponsive,
+        Condition = IsProcessHung,
+    };
+}
