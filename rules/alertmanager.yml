@@ -21,7 +21,11 @@ route:
       repeat_interval: 1m
     - matchers: [severity = info]
       receiver: nobody
-    # At most two pages per cluster, which together contain all of its critical alerts.
+    # One slow disk fires several of these warnings, so they share a ticket.
+    - matchers: [severity = warning, alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdHeartbeatsLate|EtcdFrequentLeaderChanges"]
+      group_by: [etcd_cluster, cluster]
+    # PagerDuty opens one incident for each group, and does not ring again for an incident that someone has acknowledged. Each kind of
+    # problem therefore has its own group. This route keeps the alerts that match none of the three below, such as those for a hung member.
     - matchers: [severity = critical]
       receiver: pager
       group_by: [etcd_cluster, cluster]
@@ -29,16 +33,22 @@ route:
       group_interval: 1m
       repeat_interval: 4h
       routes:
-        # Outages and damaged data form their own group. PagerDuty opens one incident for each group, and does not ring again for an
-        # incident that someone has acknowledged, such as a slow disk.
+        # Outages and damaged data.
         - matchers: [alertname =~ "EtcdClusterWritesFailing|EtcdClusterReadsFailing|EtcdQuorumLost|EtcdNoLeader|EtcdWriteErrorBudgetBurn|EtcdAlarmNoSpace|EtcdClusterNotMonitored|EtcdSplitBrain|EtcdConsistencyViolation|EtcdDataRolledBack|EtcdAlarmCorrupt"]
+        # Slowness. These alerts keep firing until the disk has been calm for 30 minutes.
+        - matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn"]
+        # Space or a certificate is about to run out.
+        - matchers: [alertname =~ "EtcdCertificateExpiring|EtcdDatabaseFillingUp|EtcdDiskSpaceLow"]
 
 # These rules inhibit only redundant alerts. An alert about a cause never inhibits an alert about a symptom.
 # Alertmanager treats a label that is missing from both alerts as equal, so each rule requires its identifying label to be present.
+# A critical alert is inhibited only from its own group. Alertmanager sends no resolution for an alert that ends while it is inhibited, so
+# another group's incident would stay open, and would not ring the next time.
+# The warnings about slowness are not inhibited. They outlast the page, so their ticket would open only after the repair.
 inhibit_rules:
-  # During a write outage, alerts about failure tolerance, budgets, latency and terms add no information.
+  # During a write outage, alerts about failure tolerance, the error budget and terms add no information.
   - source_matchers: [alertname =~ "EtcdClusterWritesFailing|EtcdQuorumLost", etcd_cluster != ""]
-    target_matchers: [alertname =~ "EtcdFaultToleranceExhausted|EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdTermDivergence", etcd_cluster != ""]
+    target_matchers: [alertname =~ "EtcdFaultToleranceExhausted|EtcdWriteErrorBudgetBurn|EtcdTermDivergence", etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
   # A confirmed split brain or a stale leader inhibits the weaker signs of the same problem.
   - source_matchers: [alertname = EtcdSplitBrain, severity = critical, etcd_cluster != ""]
@@ -47,16 +57,13 @@ inhibit_rules:
   - source_matchers: [alertname = EtcdStaleLeader, etcd_cluster != ""]
     target_matchers: [alertname = EtcdTermDivergence, etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
-  # A critical alert inhibits the warning for the same condition. If other labels tell your members apart, add them to the first rule.
-  - source_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow", severity = critical, instance != ""]
-    target_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow", severity = warning, instance != ""]
-    equal: [alertname, cluster, job, instance, namespace, pod, node, etcd_cluster, etcd_member]
+  # A critical alert inhibits the warning for the same condition.
   - source_matchers: [alertname = EtcdDiskSpaceLow, severity = critical, instance != ""]
     target_matchers: [alertname = EtcdDiskSpaceLow, severity = warning, instance != ""]
     equal: [cluster, job, instance, resource]
-  - source_matchers: [alertname =~ "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn", severity = critical, etcd_cluster != ""]
-    target_matchers: [alertname =~ "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn", severity = warning, etcd_cluster != ""]
-    equal: [alertname, etcd_cluster, cluster]
+  - source_matchers: [alertname = EtcdWriteErrorBudgetBurn, severity = critical, etcd_cluster != ""]
+    target_matchers: [alertname = EtcdWriteErrorBudgetBurn, severity = warning, etcd_cluster != ""]
+    equal: [etcd_cluster, cluster]
   # Sidecars share a loopback endpoint, so the next two rules also compare the member or the node.
   - source_matchers: [alertname = EtcdDatabaseFillingUp, severity = critical, etcd_cluster != "", etcd_endpoint != ""]
     target_matchers: [alertname =~ "EtcdDatabaseFillingUp|EtcdDatabaseQuotaLow", severity = warning, etcd_cluster != "", etcd_endpoint != ""]

@@ -203,7 +203,7 @@ groups:
         )
         or max by (job, instance) (etcd_probe_disk_in_flight_seconds) > 5
     for: 10m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:

@@ -489,6 +489,28 @@ groups:
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
+  # out, and so did either a put through every endpoint or the next one of the cluster probe. The puts are spread over the probe interval,
+  # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
+  # The offset gives the alerts in the last line a minute to report the same event.
+  - alert: EtcdClusterWritesTimedOut
+    expr: |-
+      min by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
+        and (min by (etcd_cluster) (rate(etcd_probe_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
+          or min by (etcd_cluster) (etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 1m
+            - etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 2m) >= 2)
+        unless on (etcd_cluster) count_over_time(ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled"}[10m])
+    keep_firing_for: 1h
+    labels:
+      severity: warning
+    annotations:
+      summary: etcd cluster writes timed out on all endpoints.
+      description: >-
+        Cluster {{ $labels.etcd_cluster }}: writes timed out on all endpoints for about ten seconds or longer. Clients may have lost their leases.
+        Do now: Run etcd-probe-exporter report --since 6h, and look for a backup, a snapshot or a network change at that time. Then check which clients restarted or failed over.
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesTimedOut?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterWritesTimedOut{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   - alert: EtcdSplitBrain
     expr: |-
       max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
@@ -540,7 +562,7 @@ groups:
           and on (job, instance, etcd_cluster) last_over_time(etcd_probe_cluster_raft_term[1m]) > min_over_time(etcd_probe_cluster_raft_term[4m])
       )
     for: 5m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
@@ -711,7 +733,7 @@ groups:
         and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m and on (etcd_cluster) etcd_probe_endpoint_configured
         or max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
     for: 1m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
@@ -909,7 +931,7 @@ groups:
         and (etcd_cluster:etcd_probe_cluster_put_slow:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= 3)
         and on (etcd_cluster) etcd_probe_cluster_attempts_total
     for: 2m
-    keep_firing_for: 2m
+    keep_firing_for: 30m
     labels:
       severity: critical
     annotations:
@@ -930,7 +952,7 @@ groups:
         and (etcd_cluster:etcd_probe_cluster_put_slow:increase10m > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= 4)
         and on (etcd_cluster) etcd_probe_cluster_attempts_total
     for: 15m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:

@@ -9,6 +9,8 @@
 # alerts cannot fire while the exporter is down, and EtcdClusterNotMonitored pages instead.
 # The exceptions that use the exporter's metrics, and its diagnosis, need the etcd_cluster and etcd_endpoint labels that /sd/etcd adds.
 #
+# A slow disk lasts for days, with calm minutes in between. Its alerts therefore have a long keep_firing_for, so that they notify once.
+#
 # The label_replace(label_join(...)) around each expression only sets the node label: it keeps that of the target, or else takes the host from
 # the instance label. A template under "labels" would be shorter, but Prometheus cannot restore such an alert after a restart, and would start
 # its "for" duration again (QueryForStateSeries in rules/alerting.go).
@@ -29,20 +31,20 @@ groups:
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 10m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
       summary: etcd member WAL fsync latency is high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 25ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold 25ms).
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # Pages if a member's disk is slow, and is still so after the "for" duration.
-  # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
+  # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come at least every 35s. An fsync is long if it
   # exceeds the next bucket bound. A stalled disk completes few fsyncs, so the p99 of a busy member misses them.
   # The first half keeps one hiccup from paging: the last 90s had a long fsync, or the latest mean is above the threshold. The 90s are shorter
   # than the "for" duration, and longer than a minute, so a disk that is slow every minute pages. irate() applies if they hold only one scrape.
@@ -58,13 +60,13 @@ groups:
         ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
-    keep_firing_for: 2m
+    keep_firing_for: 30m
     labels:
       severity: critical
     annotations:
       summary: etcd member WAL fsync latency is very high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold 500ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): {{ if gt $value 0.512 }}the slowest WAL fsyncs take {{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound{{ else }}WAL fsyncs take {{ $value | humanizeDuration }} on average{{ end }} (threshold 500ms).
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -86,7 +88,7 @@ groups:
               and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
           )[5m:5s]) >= 1,
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
@@ -107,7 +109,7 @@ groups:
               and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
           )[15m:5s]) >= 3,
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
-    keep_firing_for: 2m
+    keep_firing_for: 30m
     labels:
       severity: critical
     annotations:
@@ -117,6 +119,28 @@ groups:
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+      runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncStalled{{ end }}'
+      dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+  # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
+  # The last line requires the same number of samples in every bucket, because a missing sample would look like stalls.
+  - alert: EtcdWalFsyncStalled
+    expr: |-
+      label_replace(label_join(
+        (
+          increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[1h]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="1.024"}[1h]) >= 30
+            or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[1h]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="4.096"}[1h]) >= 3
+        ) and stddev without (le) (count_over_time(etcd_disk_wal_fsync_duration_seconds_bucket[1h])) == 0,
+      "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
+    keep_firing_for: 1h
+    labels:
+      severity: warning
+      stalls: recurring
+    annotations:
+      summary: etcd member WAL fsync stalls repeatedly.
+      description: >-
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): at least {{ $value | printf "%.0f" }} WAL fsyncs stalled in the last hour.
+        Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over.
+      diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncStalled{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
   # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -130,13 +154,13 @@ groups:
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 10m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
       summary: etcd member backend commit latency is high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 25ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold 25ms).
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -156,13 +180,13 @@ groups:
         ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 2m
-    keep_firing_for: 2m
+    keep_firing_for: 30m
     labels:
       severity: critical
     annotations:
       summary: etcd member backend commit latency is very high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the slowest backend commits take about {{ $value | humanizeDuration }} (threshold 250ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): {{ if gt $value 0.256 }}the slowest backend commits take {{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound{{ else }}backend commits take {{ $value | humanizeDuration }} on average{{ end }} (threshold 250ms).
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -252,7 +276,7 @@ groups:
           and increase(etcd_server_heartbeat_send_failures_total[4m]) > 0,
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 5m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
@@ -264,24 +288,25 @@ groups:
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdHeartbeatsLate" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
       runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
       dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-  # The guard drops a p99 that is high only through interpolation, as for fsyncs.
+  # Half of etcd's samples include the DNS, TCP and TLS setup of a new connection (etcd-io/etcd#17837), so the quantile is one from the lower
+  # half. It must be in the threshold's bucket or above. Within that bucket, the mean must exceed the threshold too.
   - alert: EtcdPeerNetworkSlow
     expr: |-
       label_replace(label_join(
-        histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
+        histogram_quantile(0.4, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.1024
           and (
-            histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) >= 0.2048
+            histogram_quantile(0.4, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) >= 0.2048
               or rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
           ),
       "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
     for: 10m
-    keep_firing_for: 2m
+    keep_firing_for: 1h
     labels:
       severity: warning
     annotations:
       summary: etcd peer round-trip time is high.
       description: >-
-        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold 150ms).
+        Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold 150ms).
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query) }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
       diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
       first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'

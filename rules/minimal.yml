@@ -1,14 +1,18 @@
 # Alerts for one etcd-probe-exporter and the members that it probes, with 15s scrapes. Critical alerts page, and warnings open a ticket.
-# This file is written by hand. To change a rule, copy the file and edit it. "etcd-probe-exporter rules --set" does not apply to it.
-# To change a disk threshold, choose one of etcd's bucket bounds (0.032, 0.064, 0.128, ... 2.048), and replace every limit in that rule with it.
-# Keep the rate of 0.02, and give the commit page's le="1.024" four times the bound.
+# This file is written by hand. To change a rule, copy the file and edit it. The thresholds of "etcd-probe-exporter rules --set" do not apply to it.
+# To change a disk threshold, choose one of etcd's bucket bounds (0.032, 0.064, 0.128, ... 2.048), and use it for every latency in that rule's
+# expression. Do not change 0.02, which is a number of stalls per second. In the page for backend commits, replace le="1.024" with four times
+# your threshold.
+#
+# A slow disk lasts for days, with calm minutes in between. Its alerts therefore have a long keep_firing_for, so that they notify once.
+# That field needs Prometheus 2.42+ or vmalert 1.90+. "etcd-probe-exporter rules --set keep_firing_for=0s" writes this file without it.
 #
 # Load either this file or the full set (*.rules.yml), never both, because the alerts have the same names. The full set adds:
 #   - the exporter's diagnosis, first step and links in each alert
 #   - a comparison between several exporters, so that one that is cut off from etcd does not page
 #   - alerts for stalled reads and watches, certificates, database growth, disk space, backups, the peer network and slow writes
 #   - alerts for a missing leader, no remaining failure tolerance, and a stale or misconfigured exporter
-#   - EtcdProbeWatchdog for a dead man's switch, and alerts that keep firing while the exporter restarts
+#   - EtcdProbeWatchdog for a dead man's switch, and outage alerts that keep firing while the exporter restarts
 groups:
   # These rules use etcd's own metrics, so Prometheus must scrape the members too.
   - name: etcd-minimal-members
@@ -21,18 +25,19 @@ groups:
             and (histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m])) >= 0.032
               or rate(etcd_disk_wal_fsync_duration_seconds_sum[5m]) / rate(etcd_disk_wal_fsync_duration_seconds_count[5m]) > 0.025)
         for: 10m
+        keep_firing_for: 1h
         labels: { severity: warning }
         annotations:
           summary: etcd member WAL fsync latency is high.
           description: >-
-            Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}.
+            Member {{ $labels.instance }}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds.
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
             Move no clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
-      # The second half is the threshold: the p99 is above it, or long fsyncs come more often than every 50s, which the p99 of a busy member misses.
+      # The second half is the threshold: the p99 is above it, or long fsyncs come at least every 35s, which the p99 of a busy member misses.
       # 0.512 is the next bucket bound. The first half keeps one hiccup from paging. irate() applies if its 90s hold only one scrape.
       - alert: EtcdWalFsyncSlow
         expr: |
@@ -42,11 +47,13 @@ groups:
             or rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[2m])
               - ignoring (le) rate(etcd_disk_wal_fsync_duration_seconds_bucket{le="0.512"}[2m]) > 0.02)
         for: 2m
+        keep_firing_for: 30m
         labels: { severity: critical }
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
-            Member {{ $labels.instance }}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }}.
+            Member {{ $labels.instance }}: the slowest WAL fsyncs take
+            {{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound.
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
@@ -68,6 +75,7 @@ groups:
               and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
                 == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
           )[5m:5s]) >= 1
+        keep_firing_for: 1h
         labels: { severity: warning }
         annotations:
           summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
@@ -87,12 +95,31 @@ groups:
               and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"})
                 == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
           )[15m:5s]) >= 3
+        keep_firing_for: 30m
         labels: { severity: critical }
         annotations:
           summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
           description: >-
             Member {{ $labels.instance }}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s in the last 15 minutes.
             Clients may have lost their leases.
+            Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
+          runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
+
+      # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
+      # The last line requires the same number of samples in every bucket, because a missing sample would look like stalls.
+      - alert: EtcdWalFsyncStalled
+        expr: |
+          (increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[1h])
+              - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="1.024"}[1h]) >= 30
+            or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[1h])
+              - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="4.096"}[1h]) >= 3)
+          and stddev without (le) (count_over_time(etcd_disk_wal_fsync_duration_seconds_bucket[1h])) == 0
+        keep_firing_for: 1h
+        labels: { severity: warning, stalls: recurring } # The label keeps this alert apart from the other warning of the same name.
+        annotations:
+          summary: etcd member WAL fsync stalls repeatedly.
+          description: >-
+            Member {{ $labels.instance }}: at least {{ $value | printf "%.0f" }} WAL fsyncs stalled in the last hour.
             Do now: Check the kernel log of its node, and the storage behind its disk. Then check which clients restarted or failed over.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncStalled
 
@@ -103,18 +130,20 @@ groups:
             and (histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket[5m])) >= 0.032
               or rate(etcd_disk_backend_commit_duration_seconds_sum[5m]) / rate(etcd_disk_backend_commit_duration_seconds_count[5m]) > 0.025)
         for: 10m
+        keep_firing_for: 1h
         labels: { severity: warning }
         annotations:
           summary: etcd member backend commit latency is high.
           description: >-
-            Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}.
+            Member {{ $labels.instance }}: p99 backend commit latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds.
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
             Move no clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
-      # Its page, for backend commits. Compactions prolong single commits, so only those of four times the threshold are counted.
+      # Pages for slow backend commits, as EtcdWalFsyncSlow does for fsyncs. A compaction prolongs single commits, so a commit counts as long
+      # only if it takes four times the threshold.
       # The range is 75s, so that one minute of other I/O on the node does not page.
       - alert: EtcdBackendCommitSlow
         expr: |
@@ -124,11 +153,13 @@ groups:
             or rate(etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"}[2m])
               - ignoring (le) rate(etcd_disk_backend_commit_duration_seconds_bucket{le="1.024"}[2m]) > 0.02)
         for: 2m
+        keep_firing_for: 30m
         labels: { severity: critical }
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
-            Member {{ $labels.instance }}: the slowest backend commits take about {{ $value | humanizeDuration }}.
+            Member {{ $labels.instance }}: the slowest backend commits take
+            {{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound.
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
@@ -217,6 +248,27 @@ groups:
             Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last hour.
             Do now: Run etcd-probe-exporter report --since 6h.
           runbook_url: etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn
+
+      # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
+      # out, and so did either a put through every endpoint or the next one of the cluster probe. The puts are spread over the probe interval,
+      # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
+      # The offset gives the alerts in the last line a minute to report the same event.
+      - alert: EtcdClusterWritesTimedOut
+        expr: |
+          min by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
+            and (min by (etcd_cluster) (rate(etcd_probe_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
+              or min by (etcd_cluster) (etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 1m
+                - etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 2m) >= 2)
+            unless on (etcd_cluster) count_over_time(ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled"}[10m])
+        keep_firing_for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: etcd cluster writes timed out on all endpoints.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: writes timed out on all endpoints for about ten seconds or longer. Clients may have lost their leases.
+            Do now: Run etcd-probe-exporter report --since 6h, and look for a backup, a snapshot or a network change at that time.
+            Then check which clients restarted or failed over.
+          runbook_url: etcd-probe-exporter runbook EtcdClusterWritesTimedOut
 
       # The latest linearizable read failed on all endpoints. This also fires if the exporter's own user is denied.
       - alert: EtcdClusterReadsFailing
@@ -417,6 +469,7 @@ groups:
           max_over_time(etcd_probe_cluster_raft_term[15m]) - min_over_time(etcd_probe_cluster_raft_term[15m]) > 3.5
             and max_over_time(etcd_probe_cluster_raft_term[4m]) > min_over_time(etcd_probe_cluster_raft_term[4m])
         for: 5m
+        keep_firing_for: 1h
         labels: { severity: warning }
         annotations:
           summary: etcd cluster has frequent leader changes.

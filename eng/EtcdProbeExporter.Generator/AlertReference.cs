@@ -26,8 +26,8 @@ internal static class AlertReference
 
             ## Alerts
 
-            | Alert and runbook | Severity | Fires after | Thresholds | Summary |
-            |---|---|---|---|---|
+            | Alert and runbook | Severity | Fires after | Keeps firing for | Thresholds | Summary |
+            |---|---|---|---|---|---|
 
             """);
         foreach (var alert in AlertCatalog.All)
@@ -36,8 +36,8 @@ internal static class AlertReference
                 .Join(", ", alert.Thresholds.Select(n => $"`{n.Key[(alert.Name.Length + 1)..]}` {n.Default}"));
             var forDuration = alert.ForSetting is null ? "immediately" : alert.ForSetting.Default;
             text.Append(
-                $"| [{alert.Name}](../rules/runbooks/{alert.Name}.md) | {alert.Severity.Label()} | {forDuration} | {thresholds} | "
-                    + $"{alert.Summary} |\n");
+                $"| [{alert.Name}](../rules/runbooks/{alert.Name}.md) | {alert.Severity.Label()} | {forDuration} | "
+                    + $"{RuleValues.Default.GetKeepFiringFor(alert)} | {thresholds} | {alert.Summary} |\n");
         }
 
         text.Append("\n## General settings\n\n");

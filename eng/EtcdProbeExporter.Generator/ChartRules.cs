@@ -40,9 +40,9 @@ internal static class ChartRules
         if (rule is not Alert alert)
         {
             var record = new JsonObject { ["record"] = rule.Name, ["expr"] = format(rule.Expression) };
-            if (rule.RecordLabels.Count > 0)
+            if (rule.Labels.Count > 0)
             {
-                record["labels"] = new JsonObject(rule.RecordLabels.Select(l => KeyValuePair.Create(l.Key, (JsonNode?)l.Value)));
+                record["labels"] = new JsonObject(rule.Labels.Select(l => KeyValuePair.Create(l.Key, (JsonNode?)l.Value)));
             }
 
             return record;
@@ -66,6 +66,16 @@ internal static class ChartRules
         foreach (var (name, text) in alert.DiagnosisAnnotations)
         {
             description["annotations"]![name] = format(text);
+        }
+
+        foreach (var (name, value) in alert.Labels)
+        {
+            description["labels"]![name] = value;
+        }
+
+        if (alert.MinKeepFiringFor is not null)
+        {
+            description["minKeepFiringFor"] = alert.MinKeepFiringFor;
         }
 
         if (alert.ForSetting is not null)

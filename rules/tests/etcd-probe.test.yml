@@ -243,7 +243,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 20m
+      - eval_time: 78m
         alertname: EtcdProbeSlowWrites
   - name: 'EtcdEndpointDown fires across changing failure states and resolves'
     interval: 15s
@@ -453,7 +453,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdFrequentLeaderChanges"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdFrequentLeaderChanges
   - name: 'EtcdTermDivergence (warning) fires only for the affected cluster and resolves'
     interval: 15s
@@ -803,5 +803,5 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdProbeSlowWrites

@@ -78,12 +78,12 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is high."
-              description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdWalFsyncSlow
   - name: 'EtcdWalFsyncSlow (critical) fires on the slow member and resolves'
     interval: 15s
@@ -161,12 +161,12 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member m1 (prod): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): the slowest WAL fsyncs take up to 1.024s, a bucket bound (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdWalFsyncSlow
   - name: 'EtcdBackendCommitSlow (warning) fires on the slow member and resolves'
     interval: 15s
@@ -244,12 +244,12 @@ tests:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is high."
-              description: "Member m1 (prod): p99 backend commit latency is about 63.68ms (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): p99 backend commit latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdBackendCommitSlow
   - name: 'EtcdBackendCommitSlow (critical) fires on the slow member and resolves'
     interval: 15s
@@ -327,12 +327,12 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is very high."
-              description: "Member m1 (prod): the slowest backend commits take about 512ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): the slowest backend commits take up to 512ms, a bucket bound (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdBackendCommitSlow
   - name: 'EtcdWalFsyncSlow names the job when there is no etcd_cluster label'
     interval: 15s
@@ -376,7 +376,7 @@ tests:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member a:2379 (etcd): the slowest WAL fsyncs take about 1.024s (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member a:2379 (etcd): the slowest WAL fsyncs take up to 1.024s, a bucket bound (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
@@ -471,7 +471,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdHeartbeatsLate"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdHeartbeatsLate
   - name: 'EtcdPeerNetworkSlow names the peer and resolves'
     interval: 15s
@@ -511,18 +511,18 @@ tests:
     alert_rule_test:
       - eval_time: 5m
         alertname: EtcdPeerNetworkSlow
-      - eval_time: 17m
+      - eval_time: 20m
         alertname: EtcdPeerNetworkSlow
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', To: 1f, node: a }
             exp_annotations:
               summary: "etcd peer round-trip time is high."
-              description: "Member a:2379 (etcd): p99 RTT to peer 1f is about 407.6ms (threshold 150ms). Do now: Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members."
+              description: "Member a:2379 (etcd): the RTT to peer 1f is about 286.7ms, estimated from bucket bounds (threshold 150ms). Do now: Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdPeerNetworkSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
-      - eval_time: 40m
+      - eval_time: 98m
         alertname: EtcdPeerNetworkSlow
   - name: 'EtcdDatabaseQuotaLow fires at 80%, keeps firing through a scrape gap, and resolves'
     interval: 15s

@@ -43,5 +43,5 @@ tests:
           - labels: '{alertname="EtcdWriteLatencyBudgetBurn"}'
             value: 1
       - expr: 'count by (alertname) (ALERTS{alertstate="firing",alertname="EtcdProbeSlowWrites"}) > bool 0'
-        eval_time: 70m
+        eval_time: 128m
         exp_samples: []

@@ -20,7 +20,7 @@ tests:
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - { eval_time: 10m, alertname: EtcdWalFsyncStalled }
+      - { eval_time: 68m, alertname: EtcdWalFsyncStalled }
   - name: 'EtcdWalFsyncStalled keeps firing if the member exits after the stall, and restarts'
     interval: 1m
     input_series:
@@ -62,3 +62,20 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
+  - name: 'EtcdWalFsyncStalled warns for 30 short or 3 long stalls in an hour, and not for fewer'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="30-short",job="etcd",le="1.024"}', values: '1000+100x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="30-short",job="etcd",le="+Inf"}', values: '1000+100x9 2030+100x10' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="25-short",job="etcd",le="1.024"}', values: '1000+100x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="25-short",job="etcd",le="+Inf"}', values: '1000+100x9 2025+100x10' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="3-long",job="etcd",le="4.096"}', values: '1000+100x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="3-long",job="etcd",le="+Inf"}', values: '1000+100x9 2003+100x10' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="2-long",job="etcd",le="4.096"}', values: '1000+100x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="2-long",job="etcd",le="+Inf"}', values: '1000+100x9 2002+100x10' }
+    promql_expr_test:
+      - expr: 'group by (instance) (ALERTS{alertname="EtcdWalFsyncStalled",alertstate="firing",severity="warning",stalls="recurring"})'
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{instance="30-short"}', value: 1 }
+          - { labels: '{instance="3-long"}', value: 1 }

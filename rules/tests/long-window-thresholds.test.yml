@@ -123,6 +123,11 @@ tests:
           - { labels: '{etcd_cluster="hour"}', value: 1 }
           - { labels: '{etcd_cluster="minutes"}', value: 1 }
           - { labels: '{etcd_cluster="few"}', value: 1 }
+          - { labels: '{etcd_cluster="less in minutes"}', value: 1 } # This one only keeps firing.
+      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="critical",etcd_cluster=~".*minutes"}) > bool 0'
+        eval_time: 2h16m
+        exp_samples:
+          - { labels: '{etcd_cluster="minutes"}', value: 1 }
   - name: 'EtcdWriteLatencyBudgetBurn: critical after two minutes'
     interval: 1m
     input_series:
@@ -185,6 +190,11 @@ tests:
           - { labels: '{etcd_cluster="hours"}', value: 1 }
           - { labels: '{etcd_cluster="minutes"}', value: 1 }
           - { labels: '{etcd_cluster="few"}', value: 1 }
+          - { labels: '{etcd_cluster="less in minutes"}', value: 1 } # This one only keeps firing.
+      - expr: 'count by (etcd_cluster) (ALERTS{alertname="EtcdWriteLatencyBudgetBurn",alertstate="firing",severity="warning",etcd_cluster=~".*minutes"}) > bool 0'
+        eval_time: 3h3m
+        exp_samples:
+          - { labels: '{etcd_cluster="minutes"}', value: 1 }
   - name: 'EtcdLearnerLagging: learner status is matched by exporter and endpoint'
     interval: 15s
     input_series:

@@ -171,12 +171,6 @@ tests:
       - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="two-percent",job="etcd",le="+Inf"}', values: '0+100x60' }
       - { series: 'etcd_network_peer_round_trip_time_seconds_sum{instance="two-percent",job="etcd"}', values: '0+0.6144x60' }
       - { series: 'etcd_network_peer_round_trip_time_seconds_count{instance="two-percent",job="etcd"}', values: '0+100x60' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="0.1024"}', values: '0+99.5x60' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="0.2048"}', values: '0+99.5x60' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="0.4096"}', values: '0+100x60' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="rare",job="etcd",le="+Inf"}', values: '0+100x60' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_sum{instance="rare",job="etcd"}', values: '0+0.2048x60' }
-      - { series: 'etcd_network_peer_round_trip_time_seconds_count{instance="rare",job="etcd"}', values: '0+100x60' }
     promql_expr_test:
       - expr: 'group by (instance) (last_over_time(ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}[1h]))'
         eval_time: 10m
@@ -184,7 +178,6 @@ tests:
         eval_time: 10m15s
         exp_samples:
           - { labels: '{instance="above"}', value: 1 }
-          - { labels: '{instance="two-percent"}', value: 1 }
   - name: 'EtcdDiskStalled: fires for a slow disk that then hangs'
     interval: 15s
     input_series:

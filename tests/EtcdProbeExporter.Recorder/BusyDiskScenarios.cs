@@ -26,6 +26,7 @@ internal static class BusyDiskScenarios
         }),
         Create("shared-disk-stalls-once", minutes: 4, run => StallAllAsync(run, seconds: 15)),
         Create("single-member-disk-stalls-once", minutes: 4, run => StallAllAsync(run, seconds: 12)) with { Members = 1 },
+        Create("file-system-frozen", minutes: 3, run => run.LoopDisk!.FreezeAsync(TimeSpan.FromSeconds(12))) with { HasLoopDisk = true },
         Create("hiccup-and-transfer", minutes: 3, async run =>
         {
             await StallAllAsync(run, seconds: 3);

@@ -27,6 +27,9 @@ internal sealed record Scenario(string Name, TimeSpan Duration, Func<ScenarioRun
     /// <summary>Whether the exporters probe <see cref="ScenarioRun.Disk"/>. Requires root.</summary>
     public bool HasSmallDisk { get; init; }
 
+    /// <summary>Whether the members' data is on <see cref="ScenarioRun.LoopDisk"/>. Requires root.</summary>
+    public bool HasLoopDisk { get; init; }
+
     /// <summary>Flags for the exporters that otherwise run with the defaults.</summary>
     public IReadOnlyList<string> ExporterArguments { get; init; } = [];
 

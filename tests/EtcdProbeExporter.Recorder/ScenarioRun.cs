@@ -39,6 +39,8 @@ internal sealed class ScenarioRun : IAsyncDisposable
 
     public SmallDisk? Disk { get; private set; }
 
+    public LoopDisk? LoopDisk { get; private set; }
+
     public static async Task<Recording> RecordAsync(Scenario scenario)
     {
         await using var run = new ScenarioRun();
@@ -113,6 +115,11 @@ internal sealed class ScenarioRun : IAsyncDisposable
         Etcd = Own(await EtcdCluster.StartAsync(
             scenario.Members, arguments, release: scenario.IsStatusDenied ? EtcdRelease.RootOnlyStatus : null,
             usesNamespaces: scenario.IsStatusDenied, testsElections: true, hasSimulatedDisks: scenario.IsBusy));
+        if (scenario.HasLoopDisk)
+        {
+            LoopDisk = Own(await LoopDisk.MountAsync(Etcd));
+        }
+
         if (scenario.IsForDashboards)
         {
             await Etcd.MoveLeaderAsync(Etcd.Members[0]);

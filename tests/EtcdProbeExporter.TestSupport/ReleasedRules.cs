@@ -5,8 +5,8 @@ namespace EtcdProbeExporter.TestSupport;
 /// <summary>Reads the rule files of earlier releases from the repository's history.</summary>
 internal static class ReleasedRules
 {
-    /// <summary>The commits of 1.0.0, 1.1.0, 1.2.0, 1.3.0, 1.4.0 and 1.5.0.</summary>
-    public static readonly string[] Revisions = ["db5184d9", "15a70532", "f4a12430", "21e9f8f0", "52f5758d", "f9b989fa"];
+    /// <summary>The commits of 1.0.0, 1.1.0, 1.2.0, 1.3.0, 1.4.0, 1.5.0 and 1.6.0.</summary>
+    public static readonly string[] Revisions = ["db5184d9", "15a70532", "f4a12430", "21e9f8f0", "52f5758d", "f9b989fa", "af72ea46"];
 
     /// <summary>Throws if the clone lacks the revision.</summary>
     public static IEnumerable<(string Name, string Content)> Read(string revision) =>

@@ -16,8 +16,10 @@ alertmanager:
           group_wait: 10s
           group_interval: 30s
           routes:
-            # Outages and damaged data form their own group, so that they page even after a slow disk was acknowledged.
+            # Outages, slowness and resources that run out each form a group, so that an acknowledged page hides no other problem.
             - matchers: ['alertname =~ "EtcdClusterWritesFailing|EtcdClusterReadsFailing|EtcdQuorumLost|EtcdNoLeader|EtcdWriteErrorBudgetBurn|EtcdAlarmNoSpace|EtcdClusterNotMonitored|EtcdSplitBrain|EtcdConsistencyViolation|EtcdDataRolledBack|EtcdAlarmCorrupt"']
+            - matchers: ['alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn"']
+            - matchers: ['alertname =~ "EtcdCertificateExpiring|EtcdDatabaseFillingUp|EtcdDiskSpaceLow"']
         # The stack's default route.
         - matchers: ['alertname = "Watchdog"']
           receiver: "null"

@@ -11,7 +11,7 @@ spec:
         - { name: alertname, matchType: "=~", value: "EtcdClusterWritesFailing|EtcdQuorumLost" }
         - { name: etcd_cluster, matchType: "!=", value: "" }
       targetMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdFaultToleranceExhausted|EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdTermDivergence" }
+        - { name: alertname, matchType: "=~", value: "EtcdFaultToleranceExhausted|EtcdWriteErrorBudgetBurn|EtcdTermDivergence" }
         - { name: etcd_cluster, matchType: "!=", value: "" }
     - equal: ["etcd_cluster","cluster"]
       sourceMatch:
@@ -29,15 +29,6 @@ spec:
       targetMatch:
         - { name: alertname, matchType: "=", value: "EtcdTermDivergence" }
         - { name: etcd_cluster, matchType: "!=", value: "" }
-    - equal: ["alertname","cluster","job","instance","namespace","pod","node","etcd_cluster","etcd_member"]
-      sourceMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow" }
-        - { name: severity, matchType: "=", value: "critical" }
-        - { name: instance, matchType: "!=", value: "" }
-      targetMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow" }
-        - { name: severity, matchType: "=", value: "warning" }
-        - { name: instance, matchType: "!=", value: "" }
     - equal: ["cluster","job","instance","resource"]
       sourceMatch:
         - { name: alertname, matchType: "=", value: "EtcdDiskSpaceLow" }
@@ -47,13 +38,13 @@ spec:
         - { name: alertname, matchType: "=", value: "EtcdDiskSpaceLow" }
         - { name: severity, matchType: "=", value: "warning" }
         - { name: instance, matchType: "!=", value: "" }
-    - equal: ["alertname","etcd_cluster","cluster"]
+    - equal: ["etcd_cluster","cluster"]
       sourceMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn" }
+        - { name: alertname, matchType: "=", value: "EtcdWriteErrorBudgetBurn" }
         - { name: severity, matchType: "=", value: "critical" }
         - { name: etcd_cluster, matchType: "!=", value: "" }
       targetMatch:
-        - { name: alertname, matchType: "=~", value: "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn" }
+        - { name: alertname, matchType: "=", value: "EtcdWriteErrorBudgetBurn" }
         - { name: severity, matchType: "=", value: "warning" }
         - { name: etcd_cluster, matchType: "!=", value: "" }
     - equal: ["etcd_cluster","cluster","etcd_endpoint","etcd_member"]

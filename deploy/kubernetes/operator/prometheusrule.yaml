@@ -223,7 +223,7 @@ spec:
           )
           or max by (job, instance) (etcd_probe_disk_in_flight_seconds) > 5
       for: 10m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
@@ -775,6 +775,29 @@ spec:
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdFaultToleranceExhausted" | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+    # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
+    # out, and so did either a put through every endpoint or the next one of the cluster probe. The puts are spread over the probe interval,
+    # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
+    # The offset gives the alerts in the last line a minute to report the same event.
+    - alert: EtcdClusterWritesTimedOut
+      expr: |-
+        min by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
+          and (min by (etcd_cluster) (rate(etcd_probe_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
+            or min by (etcd_cluster) (etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 1m
+              - etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 2m) >= 2)
+          unless on (etcd_cluster) count_over_time(ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled"}[10m])
+      keep_firing_for: 1h
+      labels:
+        severity: warning
+        namespace: kube-system
+      annotations:
+        summary: etcd cluster writes timed out on all endpoints.
+        description: >-
+          Cluster {{ $labels.etcd_cluster }}: writes timed out on all endpoints for about ten seconds or longer. Clients may have lost their leases.
+          Do now: Run etcd-probe-exporter report --since 6h, and look for a backup, a snapshot or a network change at that time. Then check which clients restarted or failed over.
+        diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesTimedOut?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdClusterWritesTimedOut{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     - alert: EtcdSplitBrain
       expr: |-
         max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="suspected"}) == 1
@@ -828,7 +851,7 @@ spec:
             and on (job, instance, etcd_cluster) last_over_time(etcd_probe_cluster_raft_term[1m]) > min_over_time(etcd_probe_cluster_raft_term[4m])
         )
       for: 5m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
@@ -1008,7 +1031,7 @@ spec:
           and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m and on (etcd_cluster) etcd_probe_endpoint_configured
           or max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="slow"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
       for: 1m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
@@ -1209,7 +1232,7 @@ spec:
           and (etcd_cluster:etcd_probe_cluster_put_slow:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= 3)
           and on (etcd_cluster) etcd_probe_cluster_attempts_total
       for: 2m
-      keep_firing_for: 2m
+      keep_firing_for: 30m
       labels:
         severity: critical
         namespace: kube-system
@@ -1231,7 +1254,7 @@ spec:
           and (etcd_cluster:etcd_probe_cluster_put_slow:increase10m > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= 4)
           and on (etcd_cluster) etcd_probe_cluster_attempts_total
       for: 15m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
@@ -1461,21 +1484,21 @@ spec:
             ),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 10m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
       annotations:
         summary: etcd member WAL fsync latency is high.
         description: >-
-          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold 25ms).
+          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 WAL fsync latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold 25ms).
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncSlow{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Pages if a member's disk is slow, and is still so after the "for" duration.
-    # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
+    # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come at least every 35s. An fsync is long if it
     # exceeds the next bucket bound. A stalled disk completes few fsyncs, so the p99 of a busy member misses them.
     # The first half keeps one hiccup from paging: the last 90s had a long fsync, or the latest mean is above the threshold. The 90s are shorter
     # than the "for" duration, and longer than a minute, so a disk that is slow every minute pages. irate() applies if they hold only one scrape.
@@ -1491,14 +1514,14 @@ spec:
           ),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 2m
-      keep_firing_for: 2m
+      keep_firing_for: 30m
       labels:
         severity: critical
         namespace: kube-system
       annotations:
         summary: etcd member WAL fsync latency is very high.
         description: >-
-          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold 500ms).
+          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): {{ if gt $value 0.512 }}the slowest WAL fsyncs take {{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound{{ else }}WAL fsyncs take {{ $value | humanizeDuration }} on average{{ end }} (threshold 500ms).
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -1520,7 +1543,7 @@ spec:
                 and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
             )[5m:5s]) >= 1,
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
@@ -1542,7 +1565,7 @@ spec:
                 and timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}) == ignoring (le) timestamp(etcd_disk_wal_fsync_duration_seconds_bucket{le="8.192"})
             )[15m:5s]) >= 3,
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
-      keep_firing_for: 2m
+      keep_firing_for: 30m
       labels:
         severity: critical
         namespace: kube-system
@@ -1553,6 +1576,29 @@ spec:
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdWalFsyncStalled" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
+        runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncStalled{{ end }}'
+        dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
+    # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
+    # The last line requires the same number of samples in every bucket, because a missing sample would look like stalls.
+    - alert: EtcdWalFsyncStalled
+      expr: |-
+        label_replace(label_join(
+          (
+            increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[1h]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="1.024"}[1h]) >= 30
+              or increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}[1h]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{le="4.096"}[1h]) >= 3
+          ) and stddev without (le) (count_over_time(etcd_disk_wal_fsync_duration_seconds_bucket[1h])) == 0,
+        "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
+      keep_firing_for: 1h
+      labels:
+        severity: warning
+        stalls: recurring
+        namespace: kube-system
+      annotations:
+        summary: etcd member WAL fsync stalls repeatedly.
+        description: >-
+          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): at least {{ $value | printf "%.0f" }} WAL fsyncs stalled in the last hour.
+          Do now: Check the kernel log of its node, and the storage behind its disk, for a failover, a snapshot or a limit. Then check which clients restarted or failed over.
+        diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncStalled?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdWalFsyncStalled{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -1566,14 +1612,14 @@ spec:
             ),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 10m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
       annotations:
         summary: etcd member backend commit latency is high.
         description: >-
-          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold 25ms).
+          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 backend commit latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold 25ms).
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -1593,14 +1639,14 @@ spec:
           ),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 2m
-      keep_firing_for: 2m
+      keep_firing_for: 30m
       labels:
         severity: critical
         namespace: kube-system
       annotations:
         summary: etcd member backend commit latency is very high.
         description: >-
-          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the slowest backend commits take about {{ $value | humanizeDuration }} (threshold 250ms).
+          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): {{ if gt $value 0.256 }}the slowest backend commits take {{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound{{ else }}backend commits take {{ $value | humanizeDuration }} on average{{ end }} (threshold 250ms).
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdBackendCommitSlow" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
@@ -1693,7 +1739,7 @@ spec:
             and increase(etcd_server_heartbeat_send_failures_total[4m]) > 0,
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 5m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
@@ -1706,25 +1752,26 @@ spec:
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q,subject=%q}[2m])" $labels.etcd_cluster "EtcdHeartbeatsLate" (or $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdHeartbeatsLate{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
-    # The guard drops a p99 that is high only through interpolation, as for fsyncs.
+    # Half of etcd's samples include the DNS, TCP and TLS setup of a new connection (etcd-io/etcd#17837), so the quantile is one from the lower
+    # half. It must be in the threshold's bucket or above. Within that bucket, the mean must exceed the threshold too.
     - alert: EtcdPeerNetworkSlow
       expr: |-
         label_replace(label_join(
-          histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.15
+          histogram_quantile(0.4, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) > 0.1024
             and (
-              histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) >= 0.2048
+              histogram_quantile(0.4, rate(etcd_network_peer_round_trip_time_seconds_bucket[5m])) >= 0.2048
                 or rate(etcd_network_peer_round_trip_time_seconds_sum[5m]) / rate(etcd_network_peer_round_trip_time_seconds_count[5m]) > 0.15
             ),
         "node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")
       for: 10m
-      keep_firing_for: 2m
+      keep_firing_for: 1h
       labels:
         severity: warning
         namespace: kube-system
       annotations:
         summary: etcd peer round-trip time is high.
         description: >-
-          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold 150ms).
+          Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold 150ms).
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query) }}{{ .Labels.first_step }}{{ else }}Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members.{{ end }}
         diagnosis: '{{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}'
         first_step: '{{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis) last_over_time(etcd_probe_cluster_diagnosis_explains{alert=%q}[2m])" $labels.etcd_cluster "EtcdPeerNetworkSlow" | query) }}{{ .Labels.first_step }}{{ else }}{{ end }}'

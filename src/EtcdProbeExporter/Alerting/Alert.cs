@@ -17,6 +17,9 @@ internal sealed class Alert : Rule
     /// <summary>The <c>for</c> duration in the template, or null if the alert fires immediately.</summary>
     public required string? DefaultFor { get; init; }
 
+    /// <summary>The <c>keep_firing_for</c> duration in the template, or null if only the setting of that name applies.</summary>
+    public required string? MinKeepFiringFor { get; init; }
+
     public required Severity Severity { get; init; }
 
     /// <summary>What the alert's own step does. <see cref="StepSafety"/> decides from it when that step is held back.</summary>

@@ -21,6 +21,6 @@ internal class Rule
 
     public required RuleText Expression { get; init; }
 
-    /// <summary>The constant labels of a recorded series.</summary>
-    public IReadOnlyDictionary<string, string> RecordLabels { get; init; } = new Dictionary<string, string>();
+    /// <summary>The constant labels. They exclude the severity of an alert, which is a setting.</summary>
+    public IReadOnlyDictionary<string, string> Labels { get; init; } = new Dictionary<string, string>();
 }

@@ -42,15 +42,14 @@ internal sealed partial class RuleFileParser(string fileName, string template)
             Name = name,
             Comment = ReadComment(rule),
             Expression = new RuleTextParser(name).ParseExpression(rule["expr"].ToString()),
-            RecordLabels = (rule.Children.TryGetValue("labels", out var labels) ? (YamlMappingNode)labels : [])
-                .ToDictionary(label => label.Key.ToString(), label => label.Value.ToString()),
+            Labels = ReadLabels(rule),
         };
     }
 
     private Alert ParseAlert(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
-        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations", "action"], "role", "for", "first_steps");
-        var labels = ReadMapping(rule["labels"], ["severity"]);
+        var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations", "action"], "role", "for", "keep_firing_for", "first_steps");
+        var labels = ReadMapping(rule["labels"], ["severity"], "stalls");
         var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
         var name = rule["alert"].ToString();
         var role = Find(rule, "role") ?? "";
@@ -70,6 +69,8 @@ internal sealed partial class RuleFileParser(string fileName, string template)
             Comment = ReadComment(rule),
             Expression = parser.ParseExpression(rule["expr"].ToString()),
             DefaultFor = forDuration,
+            MinKeepFiringFor = Find(rule, "keep_firing_for"),
+            Labels = ReadLabels(rule),
             Severity = EnumLabels.Find<Severity>(labels["severity"].ToString()) ?? throw CreateError(labels, "invalid severity"),
             Action = action,
             Summary = annotations["summary"].ToString(),
@@ -82,6 +83,13 @@ internal sealed partial class RuleFileParser(string fileName, string template)
                 parser.ParseAnnotation(diagnosisAnnotations is [] ? "${runbook_url_without_cluster}" : "${default_runbook_url}"),
             DefaultDashboardUrl = parser.ParseAnnotation("${exporter_url}{{ else }}" + dashboardPath + "{{ end }}"),
         };
+    }
+
+    private static Dictionary<string, string> ReadLabels(YamlMappingNode rule)
+    {
+        var labels = rule.Children.TryGetValue("labels", out var node) ? (YamlMappingNode)node : [];
+        return labels.Where(label => label.Key.ToString() != "severity")
+            .ToDictionary(label => label.Key.ToString(), label => label.Value.ToString());
     }
 
     private RemediationAction ReadAction(YamlNode node, string description)

@@ -72,8 +72,10 @@ internal static class RuleGenerator
     }
 
     private static string FormatRecord(Rule rule, RuleValues values) => FormatHead("record", rule, values, forDuration: "0s")
-        + (rule.RecordLabels.Count == 0 ? "" : "    labels:\n")
-        + string.Concat(rule.RecordLabels.Select(label => $"      {label.Key}: {label.Value}\n"));
+        + (rule.Labels.Count == 0 ? "" : "    labels:\n")
+        + FormatLabels(rule);
+
+    private static string FormatLabels(Rule rule) => string.Concat(rule.Labels.Select(label => $"      {label.Key}: {label.Value}\n"));
 
     private static string FormatHead(string type, Rule rule, RuleValues values, string forDuration)
     {
@@ -85,7 +87,7 @@ internal static class RuleGenerator
     private static string FormatAlert(Alert alert, RuleValues values)
     {
         var forDuration = values.GetForDuration(alert);
-        var keepFiringFor = values.Format(RuleSettings.Get("keep_firing_for"));
+        var keepFiringFor = values.GetKeepFiringFor(alert);
         var severity = values.GetText($"severity.{values.GetText(alert.SeveritySetting).ToLowerInvariant()}");
         var runbookUrl = values.GetText("runbook_url") is { Length: > 0 } url
             ? url.Replace("{name}", alert.Name, StringComparison.Ordinal)
@@ -94,12 +96,13 @@ internal static class RuleGenerator
             ? grafanaUrl.TrimEnd('/') + alert.DashboardPath
             : Quote(alert.DefaultDashboardUrl);
         var forLine = alert.ForSetting is null ? "" : $"    for: {forDuration}\n";
-        var keepFiringForLine = keepFiringFor == "0s" ? "" : $"    keep_firing_for: {keepFiringFor}\n";
+        var keepFiringForLine = keepFiringFor is null ? "" : $"    keep_firing_for: {keepFiringFor}\n";
         return new StringBuilder(FormatHead("alert", alert, values, forDuration))
             .Append(forLine)
             .Append(keepFiringForLine)
             .Append("    labels:\n")
             .Append($"      severity: {severity}\n")
+            .Append(FormatLabels(alert))
             .AppendJoin("", values.Labels.Select(label => $"      {label.Name}: {QuotedText.QuoteIfNeeded(label.Value)}\n"))
             .Append("    annotations:\n")
             .Append($"      summary: {alert.Summary}\n")

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Alerting;
@@ -77,6 +78,19 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
         var span = ParseDuration(alert.ForSetting is null ? "0s" : GetText(alert.ForSetting));
         var minDuration = ScrapeInterval * 4 / 3;
         return PrometheusDuration.Format(span == TimeSpan.Zero || span > minDuration ? span : minDuration);
+    }
+
+    /// <summary>Returns the alert's <c>keep_firing_for</c> duration, or null to omit the field for a ruler that rejects it.</summary>
+    public string? GetKeepFiringFor(Alert alert)
+    {
+        var configured = TimeSpan.FromSeconds(GetNumber("keep_firing_for"));
+        if (configured == TimeSpan.Zero)
+        {
+            return null;
+        }
+
+        var minimum = ParseDuration(alert.MinKeepFiringFor ?? "0s");
+        return PrometheusDuration.Format(configured.AtLeast(minimum));
     }
 
     /// <summary>Formats a value for a description: <c>25ms</c>, <c>80%</c>, <c>5000</c>.</summary>

@@ -31,6 +31,12 @@ internal static partial class ShippedFiles
             return AlertmanagerExample.Rewrite(content, values);
         }
 
+        // The setting is 0s for a ruler that rejects the field.
+        if (name == ResourcePrefix + "minimal.yml" && values.GetNumber("keep_firing_for") == 0)
+        {
+            return KeepFiringForRegex().Replace(content, "");
+        }
+
         return name.EndsWith(".json", StringComparison.Ordinal) ? RewriteRunbookLinks(content, values) : content;
     }
 
@@ -52,6 +58,9 @@ internal static partial class ShippedFiles
             dashboard, link => link.Groups["name"].Success ? string.Join(link.Groups["name"].Value, parts) : parts[0]);
         return ExporterVariableVisibilityRegex().Replace(linked, "${before}2");
     }
+
+    [GeneratedRegex(@"^ +keep_firing_for: .*\n", RegexOptions.Multiline)]
+    private static partial Regex KeepFiringForRegex();
 
     [GeneratedRegex(@"http://\$\{exporter:raw\}/runbooks/(?<name>\w+)?")]
     private static partial Regex DefaultRunbookLinkRegex();

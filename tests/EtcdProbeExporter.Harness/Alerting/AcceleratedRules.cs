@@ -7,13 +7,14 @@ namespace EtcdProbeExporter.Harness.Alerting;
 /// Produces accelerated copies of the shipped rules and Alertmanager configuration. Every <c>for:</c> duration, range of up to six hours,
 /// offset and Alertmanager group interval is divided by a factor. Multi-day forecasts use a 250ms step instead of 1h, and receivers point
 /// to the test. Thresholds, labels, grouping and inhibition are unchanged. EtcdHeartbeatsLate is removed, because it fires on a busy test
-/// machine.
+/// machine. Alerts about slowness keep firing only as long as the others, so that a test can wait for them to resolve.
 /// </summary>
 internal static partial class AcceleratedRules
 {
     public const int DefaultFactor = 20;
     public const string FullSet = "*.rules.yml";
     public const string MinimalSet = "minimal.yml";
+    public const string KeepFiringFor = "2m";
 
     private static readonly string RulesDirectory = Path.Combine(Repository.Root, "rules");
 
@@ -42,7 +43,7 @@ internal static partial class AcceleratedRules
         .Replace("http://127.0.0.1:9099", receiverUrl, StringComparison.Ordinal);
 
     public static string Accelerate(string rules, TimeSpan minDuration, int factor) =>
-        DivideDurations(HeartbeatAlertRegex().Replace(rules, ""), minDuration, factor);
+        DivideDurations(KeepFiringForRegex().Replace(HeartbeatAlertRegex().Replace(rules, ""), KeepFiringFor), minDuration, factor);
 
     /// <summary>Accelerates the rules without removing any.</summary>
     public static string DivideDurations(string rules, TimeSpan minDuration, int factor)
@@ -69,6 +70,9 @@ internal static partial class AcceleratedRules
 
     [GeneratedRegex(@"^  - alert: EtcdHeartbeatsLate\n(?:    .*\n)+", RegexOptions.Multiline)]
     private static partial Regex HeartbeatAlertRegex();
+
+    [GeneratedRegex(@"(?<= keep_firing_for: )\w+")]
+    private static partial Regex KeepFiringForRegex();
 
     [GeneratedRegex(@"( offset )(\d+[smh])\b")]
     private static partial Regex OffsetRegex();

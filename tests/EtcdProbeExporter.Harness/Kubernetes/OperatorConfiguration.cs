@@ -28,7 +28,8 @@ internal sealed class OperatorConfiguration(RenderedChart chart, int speedup)
             rule["expr"] = AcceleratedRules.Accelerate(rule["expr"]!.ToString(), default, speedup);
             foreach (var key in ((string[])["for", "keep_firing_for"]).Where(rule.ContainsKey))
             {
-                rule[key] = AcceleratedRules.Divide(rule[key]!.ToString(), speedup);
+                var duration = key == "for" ? rule[key]!.ToString() : AcceleratedRules.KeepFiringFor;
+                rule[key] = AcceleratedRules.Divide(duration, speedup);
             }
         }
 

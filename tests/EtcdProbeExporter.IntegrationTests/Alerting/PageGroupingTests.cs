@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
@@ -11,47 +12,106 @@ namespace EtcdProbeExporter.IntegrationTests.Alerting;
 /// <summary>Sends every critical alert through each shipped or documented route to a receiver that deduplicates like PagerDuty.</summary>
 public sealed class PageGroupingTests
 {
-    /// <summary>The pages after which the cluster still serves requests, and has all of its data.</summary>
-    private static readonly string[] LesserPages =
+    private static readonly string[] Slowness =
+        ["EtcdWalFsyncSlow", "EtcdWalFsyncStalled", "EtcdBackendCommitSlow", "EtcdWriteLatencyBudgetBurn"];
+
+    private static readonly string[] RunningOut = ["EtcdCertificateExpiring", "EtcdDatabaseFillingUp", "EtcdDiskSpaceLow"];
+
+    private static readonly string[] Others =
     [
-        "EtcdWalFsyncSlow", "EtcdWalFsyncStalled", "EtcdBackendCommitSlow", "EtcdDiskStalled", "EtcdEndpointWriteStalled",
-        "EtcdEndpointReadStalled", "EtcdWatchStalled", "EtcdLeaseFailing", "EtcdWriteLatencyBudgetBurn", "EtcdCertificateExpiring",
-        "EtcdDatabaseFillingUp", "EtcdDiskSpaceLow", "EtcdProbeExporterMisconfigured",
+        "EtcdDiskStalled", "EtcdEndpointWriteStalled", "EtcdEndpointReadStalled", "EtcdWatchStalled", "EtcdLeaseFailing",
+        "EtcdProbeExporterMisconfigured",
     ];
+
+    private static readonly string[] Pages =
+        [.. RuleFiles.Alerts.Where(rule => rule.Labels["severity"] == "critical").Select(rule => rule.Alert).Distinct()];
+
+    private static readonly string[] Outages = [.. Pages.Except([.. Slowness, .. RunningOut, .. Others])];
+
+    private static readonly string[][] Groups = [Slowness, RunningOut, Others, Outages];
 
     [ToolTheory("prometheus-alertmanager")]
     [InlineData("rules/alertmanager.yml")]
     [InlineData("deploy/helm/examples/kube-prometheus-stack.yaml")]
     [InlineData("docs/kubernetes.md")]
     [Trait("Run", "quick")]
-    public async Task Outage_rings_again_after_any_lesser_page(string file) =>
+    public async Task Each_kind_of_problem_rings_while_the_other_pages_are_open(string file) =>
         await AssertRouteAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, file)));
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Outage_rings_again_with_the_route_from_the_chart_notes() => await AssertRouteAsync(await RunningProcess.RunAsync(
+    public async Task Each_kind_of_problem_rings_with_the_chart_notes_route() => await AssertRouteAsync(await RunningProcess.RunAsync(
         KubernetesTools.Helm,
         [
             "install", "exporter", Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter"), "--dry-run=client",
             "--set=etcd.distribution=kubeadm",
         ]));
 
-    /// <summary>Each outage is in a cluster of its own, in which all lesser pages already fire. The last one gets them all.</summary>
+    [Fact]
+    [Trait("Run", "quick")]
+    public void Only_the_pages_about_slowness_are_held() => RuleFiles.Alerts.Concat(RuleFiles.ReadFile(RuleFiles.MinimalRulesPath))
+        .Where(rule => rule.Labels["severity"] == "critical").Should().NotBeEmpty()
+        .And.AllSatisfy(rule => rule.KeepFiringFor.Should().BeOneOf(Slowness.Contains(rule.Alert) ? ["30m"] : ["2m", ""], rule.Alert));
+
+    /// <summary>If the alert ended while it was inhibited, its group would never resolve, and would not ring the next time.</summary>
+    [Theory]
+    [InlineData("rules/alertmanager.yml")]
+    [InlineData("deploy/helm/etcd-probe-exporter/files/stall-inhibition.yml")]
+    [Trait("Run", "quick")]
+    public void No_page_is_inhibited_from_another_group(string file)
+    {
+        var configuration = Yaml.ParseDocuments(File.ReadAllText(Path.Combine(Repository.Root, file)))[0];
+
+        var inhibitions =
+            from rule in configuration["inhibit_rules"]!.AsArray()
+            where !$"{rule["target_matchers"]}".Contains("severity = warning", StringComparison.Ordinal)
+            from target in GetNames(rule["target_matchers"]!).Intersect(Pages)
+            from source in GetNames(rule["source_matchers"]!)
+            select (Source: source, Target: target);
+
+        inhibitions.Should().NotBeEmpty()
+            .And.AllSatisfy(pair => Groups.Single(names => names.Contains(pair.Target)).Should().Contain(pair.Source));
+
+        static IEnumerable<string> GetNames(JsonNode matchers) => Regex.Matches($"{matchers}", @"Etcd\w+").Select(name => name.Value);
+    }
+
+    [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
+    public async Task Warnings_about_one_slow_disk_share_a_ticket_that_its_page_does_not_inhibit()
+    {
+        string[] slowness = [.. Slowness, "EtcdProbeSlowWrites", "EtcdHeartbeatsLate", "EtcdFrequentLeaderChanges"];
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(AcceleratedRules.CreateAlertmanagerConfig(receiver.Url));
+
+        await PostAsync(alertmanager, Slowness, "critical");
+        await PostAsync(alertmanager, [.. slowness, "EtcdEndpointDown"], "warning");
+
+        await Condition.EventuallyAsync(
+            () => Task.FromResult(receiver.GetFiring("tickets").Count == slowness.Length + 1), Condition.Deadline, "all warnings arrive");
+        (await GetGroupsAsync(alertmanager, "tickets")).Should().BeEquivalentTo<string[]>([slowness, ["EtcdEndpointDown"]]);
+    }
+
     private static async Task AssertRouteAsync(string text)
     {
-        var outages = RuleFiles.Alerts.Where(rule => rule.Labels["severity"] == "critical").Select(rule => rule.Alert)
-            .Except(LesserPages).ToList();
-        string[] clusters = [.. outages, "all"];
         await using var inbox = await NotificationInbox.StartAsync();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfiguration(text, inbox));
 
-        await PostAsync(alertmanager, clusters.SelectMany(cluster => LesserPages.Select(name => (name, cluster))));
-        await WaitForPagesAsync(inbox, clusters.Length);
-        await PostAsync(alertmanager, outages.SelectMany(name => new[] { (name, name), (name, "all") }));
-        var pages = await WaitForPagesAsync(inbox, 2 * clusters.Length);
+        foreach (var (index, names) in Groups.Index())
+        {
+            await PostAsync(alertmanager, names, "critical");
 
-        pages.Take(clusters.Length).Select(page => page.Title).Should().BeEquivalentTo(clusters);
-        pages.Skip(clusters.Length).Select(page => page.Title).Should().BeEquivalentTo(clusters);
-        pages.Skip(clusters.Length).SelectMany(page => page.Text.Split(' ')).Should().NotIntersectWith(LesserPages);
+            var pages = await WaitForPagesAsync(inbox, index + 1);
+            pages[index].Text.Trim().Split(' ').Should().BeSubsetOf(names, "an open page must not provide the step");
+        }
+
+        (await GetGroupsAsync(alertmanager, "pager")).Should().BeEquivalentTo(Groups);
+    }
+
+    private static async Task<List<string[]>> GetGroupsAsync(AlertmanagerProcess alertmanager, string receiver)
+    {
+        using var http = new HttpClient();
+        var url = $"http://127.0.0.1:{alertmanager.Port}/api/v2/alerts/groups?receiver={receiver}";
+        var groups = await http.GetFromJsonAsync<JsonArray>(url);
+        return [.. groups!.Select(group => group!["alerts"]!.AsArray().Select(alert => $"{alert!["labels"]!["alertname"]}").ToArray())];
     }
 
     private static string CreateConfiguration(string text, NotificationInbox inbox)
@@ -74,12 +134,12 @@ public sealed class PageGroupingTests
             """;
     }
 
-    private static async Task PostAsync(AlertmanagerProcess alertmanager, IEnumerable<(string Name, string Cluster)> alerts)
+    private static async Task PostAsync(AlertmanagerProcess alertmanager, string[] names, string severity)
     {
         using var http = new HttpClient();
         using var response = await http.PostAsJsonAsync(
             $"http://127.0.0.1:{alertmanager.Port}/api/v2/alerts",
-            alerts.Select(alert => new { labels = new { alertname = alert.Name, etcd_cluster = alert.Cluster, severity = "critical" } }));
+            names.Select(alertname => new { labels = new { alertname, etcd_cluster = "prod", instance = "m0", severity } }));
         response.EnsureSuccessStatusCode();
     }
 

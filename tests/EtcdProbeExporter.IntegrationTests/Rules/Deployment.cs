@@ -35,16 +35,20 @@ internal sealed record Deployment(string Name, params string[] Exporters)
     public static readonly Deployment WithoutStalenessMarkers =
         OneExporter with { Name = "no staleness markers", Edit = RecordingEdits.WithoutStalenessMarkers };
 
+    public static readonly Deployment WithSlowExporter = new("a slow and a read-only exporter", "first", "slow", "read-only");
+
+    public static readonly Deployment SharedName = OneExporter with
+    {
+        Name = "an unrelated cluster of the same name",
+        Edit = recorded => recorded.Series.Concat(LoadUnrelatedCluster(recorded)),
+    };
+
     /// <summary>The deployments other than <see cref="OneExporter"/> and <see cref="SlowScrapes"/>.</summary>
     public static IReadOnlyList<Deployment> Others { get; } =
     [
         ThreeExporters,
-        new("a slow and a read-only exporter", "first", "slow", "read-only"),
-        OneExporter with
-        {
-            Name = "an unrelated cluster of the same name",
-            Edit = recorded => recorded.Series.Concat(LoadUnrelatedCluster(recorded)),
-        },
+        WithSlowExporter,
+        SharedName,
         WithoutStalenessMarkers,
         ThreeExporters with
         {

@@ -1,8 +1,8 @@
-using System.Globalization;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Exporter;
 using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
+using static EtcdProbeExporter.IntegrationTests.Rules.ModeledHistogram;
 
 namespace EtcdProbeExporter.IntegrationTests.Rules;
 
@@ -13,10 +13,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class DiskStallRuleTests
 {
-    private const string Fsyncs = "etcd_disk_wal_fsync_duration_seconds";
-    private const string Commits = "etcd_disk_backend_commit_duration_seconds";
     private const string ServerRules = "etcd-server.rules.yml";
-    private const double FastSeconds = 0.003;
 
     private static readonly TimeSpan History = TimeSpan.FromMinutes(4);
     private static readonly TimeSpan FaultLength = TimeSpan.FromMinutes(8);
@@ -29,6 +26,7 @@ public sealed class DiskStallRuleTests
     [InlineData(Fsyncs, 100, 6.6, 0, 150)]
     [InlineData(Fsyncs, 1, 6.6, 0, 150)]
     [InlineData(Fsyncs, 100, 2.5, 20, 180)]
+    [InlineData(Fsyncs, 100, 3, 35, 210)] // The published rate
     [InlineData(Commits, 10, 1.2, 0, 135)]
     [InlineData(Commits, 10, 2.5, 20, 180)]
     public async Task Slow_operations_page_on_time_however_busy_the_member_is(
@@ -44,6 +42,7 @@ public sealed class DiskStallRuleTests
 
     [ToolTheory(Tools.NewestPromtool)]
     [InlineData(Fsyncs, 100, 2, 120)]
+    [InlineData(Fsyncs, 100, 3, 42)]
     [InlineData(Fsyncs, 100, 0.4, 10)]
     [InlineData(Commits, 10, 0.8, 20)]
     public async Task Rare_or_short_stalls_of_a_busy_member_do_not_page(string metric, int perSecond, double seconds, int period)
@@ -79,13 +78,29 @@ public sealed class DiskStallRuleTests
         }
     }
 
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData(Fsyncs, 0.52, "take up to 1.024s, a bucket bound")]
+    [InlineData(Fsyncs, 25, "take over 4.096s, a bucket bound")]
+    [InlineData(Commits, 0.3, "take up to 512ms, a bucket bound")]
+    public async Task Page_does_not_present_a_bucket_bound_as_a_measurement(string metric, double seconds, string expected)
+    {
+        foreach (var rules in BothSets)
+        {
+            var pages = await FindPagesAsync(CreateHistogram(metric, 10, seconds, 0), rules);
+
+            pages.Single(page => page.Name != "EtcdWalFsyncStalled").Descriptions[0].Should().Contain(expected, rules);
+        }
+    }
+
     /// <summary>Remote write delivers the buckets of one scrape separately, and a new relabeling rule can drop one.</summary>
     [ToolTheory(Tools.NewestPromtool)]
-    [InlineData(1)]
-    [InlineData(20)]
-    public async Task Missing_samples_of_the_highest_bucket_are_no_stall(int missing)
+    [InlineData("8.192", 1)]
+    [InlineData("8.192", 20)]
+    [InlineData("4.096", 1)]
+    [InlineData("1.024", 20)]
+    public async Task Missing_samples_of_one_bucket_are_no_stall(string bound, int missing)
     {
-        var series = CreateHistogram(Fsyncs, 100, FastSeconds, 0).Select(one => one.Name.Contains("8.192", StringComparison.Ordinal)
+        var series = CreateHistogram(Fsyncs, 100, FastSeconds, 0).Select(one => one.Name.Contains(bound, StringComparison.Ordinal)
             ? one with { Values = [.. one.Values.Select((value, scrape) => scrape >= 28 && scrape < 28 + missing ? "_" : value)] }
             : one).ToList();
 
@@ -131,35 +146,18 @@ public sealed class DiskStallRuleTests
 
     /// <summary>The member does one operation at a time. From the fault on, the first one in each period is slow.</summary>
     /// <param name="period">The seconds between two slow operations, or 0 if all are slow.</param>
-    private static IEnumerable<RecordedSeries> CreateHistogram(string metric, int perSecond, double slowSeconds, int period)
+    private static List<RecordedSeries> CreateHistogram(string metric, int perSecond, double slowSeconds, int period)
     {
         var nextSlowAt = (History + Recording.FaultAt).TotalSeconds;
-        var end = nextSlowAt + FaultLength.TotalSeconds;
-        var operations = new List<(double EndedAt, double Seconds)>();
-        for (var now = 0.0; now < end; now += Math.Max(operations[^1].Seconds, 1.0 / perSecond))
+        return Create(metric, perSecond, History + Recording.FaultAt + FaultLength, now =>
         {
-            var isSlow = now >= nextSlowAt;
-            var seconds = isSlow ? slowSeconds : FastSeconds;
-            operations.Add((now + seconds, seconds));
-            nextSlowAt += isSlow ? period : 0;
-        }
+            if (now < nextSlowAt)
+            {
+                return FastSeconds;
+            }
 
-        yield return CreateSeries("_sum", "", seconds => seconds);
-        yield return CreateSeries("_count", "", _ => 1);
-        yield return CreateSeries("_bucket", ",le=\"+Inf\"", _ => 1);
-        foreach (var bound in Enumerable.Range(0, 14).Select(i => (1 << i) / 1000.0))
-        {
-            yield return CreateSeries("_bucket", FormattableString.Invariant($",le=\"{bound}\""), seconds => seconds <= bound ? 1 : 0);
-        }
-
-        RecordedSeries CreateSeries(string suffix, string labels, Func<double, double> getValue)
-        {
-            var interval = Recording.ScrapeInterval.TotalSeconds;
-            var values =
-                from scrape in Enumerable.Range(0, (int)(end / interval) + 1)
-                let total = operations.TakeWhile(one => one.EndedAt <= scrape * interval).Sum(one => getValue(one.Seconds))
-                select total.ToString("0.###", CultureInfo.InvariantCulture);
-            return new(RecordedSeries.MemberTarget, TimeSpan.Zero, $"{metric}{suffix}{{instance=\"m0\"{labels}}}", [.. values]);
-        }
+            nextSlowAt += period;
+            return slowSeconds;
+        });
     }
 }

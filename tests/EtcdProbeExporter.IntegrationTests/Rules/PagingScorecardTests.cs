@@ -18,7 +18,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache cache) : IClassFixture<ReplayCache>, IDisposable
 {
-    private const string PreviousRelease = "f9b989fa";
+    private const string PreviousRelease = "af72ea46";
 
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
@@ -152,7 +152,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
                 FindFirstPage(current[Deployment.OneExporter]).Should().BeLessThanOrEqualTo(previous.Value);
             }
 
-            if (recording.History == TimeSpan.Zero && !row.IsWrongInPreviousRules)
+            if (recording.History == TimeSpan.Zero)
             {
                 (previous?.TotalSeconds <= (row.Page?.DeadlineSeconds ?? int.MaxValue)).Should().Be(row.Page is not null);
             }
@@ -200,10 +200,15 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
     private static string FormatSlowest(List<TimeSpan?> firstPages) =>
         firstPages.Max() is { } slowest ? $"{(int)slowest.TotalSeconds}s" : "none";
 
+    /// <summary>In every other row, this warning would be false, or a second notification for one event.</summary>
+    private static void AssertTimeoutWarning(IReadOnlyList<FiredAlert> alerts, bool isExpected, string because) =>
+        alerts.Where(alert => alert.Name == ScorecardRow.TimeoutWarning).Should().HaveCount(isExpected ? 1 : 0, because);
+
     private static void AssertMinimalRow(ScorecardRow row, IReadOnlyList<FiredAlert> alerts)
     {
         var pages = alerts.Where(alert => alert.Pages).ToList();
         alerts.Should().NotContain(alert => Regex.IsMatch(alert.Name, row.MustNotFire) && alert.Name == ScorecardRow.StallWarning);
+        AssertTimeoutWarning(alerts, isExpected: row.MustWarn == ScorecardRow.TimeoutWarning, "of the scorecard");
         if (row.MustWarn == ScorecardRow.StallWarning)
         {
             alerts.Should().Contain(alert => alert.Name == row.MustWarn && alert.After <= row.WarningDeadline);
@@ -252,7 +257,9 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var aboutFault = alerts.Where(alert => alert.Name != deployment.StandingWarning);
         aboutFault.Where(alert => alert.After <= TimeSpan.Zero || Regex.IsMatch(alert.Name, row.MustNotFire)).Should().BeEmpty(because);
         alerts.Where(alert => alert.Team == Deployment.OtherTeam).Should().BeEmpty(because);
-        if (row.WarningExceptions.GetValueOrDefault(deployment, row.MustWarn) is { } warning)
+        var warning = row.WarningExceptions.GetValueOrDefault(deployment, row.MustWarn);
+        AssertTimeoutWarning(alerts, isExpected: warning == ScorecardRow.TimeoutWarning, because);
+        if (warning is not (null or ScorecardRow.TimeoutWarning))
         {
             alerts.Should().Contain(alert => alert.Name == warning && alert.After - deployment.Delay <= row.WarningDeadline, because);
         }

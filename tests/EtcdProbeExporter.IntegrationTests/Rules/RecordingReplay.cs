@@ -71,6 +71,7 @@ internal static partial class RecordingReplay
            select new FiredAlert(firing.Key.Name, firing.Key.Pages, firing.Min(seen => seen.After))
            {
                Team = firing.Key.Team,
+               FiringAt = [.. firing.Select(seen => seen.After)],
                Descriptions = [.. firing.OrderBy(seen => seen.After).Select(seen => seen.Description).Distinct()],
            },
     ];
@@ -134,6 +135,9 @@ internal static partial class RecordingReplay
 internal sealed record FiredAlert(string Name, bool Pages, TimeSpan After)
 {
     public string? Team { get; init; }
+
+    /// <summary>The time from the fault to each evaluation in which the alert fired.</summary>
+    public IReadOnlyList<TimeSpan> FiringAt { get; init; } = [];
 
     /// <summary>Each description that the alert had, in the order in which they first appeared.</summary>
     public IReadOnlyList<string> Descriptions { get; init; } = [];

@@ -8,6 +8,7 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 internal sealed record ScorecardRow(string Scenario, string Description, RequiredPage? Page = null)
 {
     public const string StallWarning = "EtcdWalFsyncStalled";
+    public const string TimeoutWarning = "EtcdClusterWritesTimedOut";
 
     private const string ChangesMember = @"(^|\. |, then )(Start|Stop|Restart|Replace|start) (member|it|any)";
     private const string AnyAlert = ".";
@@ -50,7 +51,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             SlowDisk with { DeadlineSeconds = 195, MustSay = "disk" })
         {
             MustNotFire = StallWarning,
-            IsWrongInPreviousRules = true,
             NeedsMemberMetrics = true,
         },
         new("shared-disk-slow", "fdatasync takes 700 ms on a disk that all members share", SlowDisk) { NeedsMemberMetrics = true },
@@ -59,7 +59,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             "A disk that all members share stalls for 15s three times, four minutes apart",
             new(StallWarning, 525, "disk", ChangesMember))
         {
-            IsWrongInPreviousRules = true,
+            WarningExceptions = { [Deployment.WithoutMemberMetrics] = TimeoutWarning },
             Exceptions = { [Deployment.WithoutMemberMetrics] = null },
         },
 
@@ -134,13 +134,18 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             MustWarn = StallWarning,
             WarningDeadline = TimeSpan.FromSeconds(45),
-            WarningExceptions = { [Deployment.WithoutMemberMetrics] = null },
+            WarningExceptions = { [Deployment.WithoutMemberMetrics] = TimeoutWarning },
         },
         new("single-member-disk-stalls-once", "A single member's disk stalls for 12s, once")
         {
             MustWarn = StallWarning,
             WarningDeadline = TimeSpan.FromSeconds(45),
-            WarningExceptions = { [Deployment.WithoutMemberMetrics] = null },
+            WarningExceptions = { [Deployment.WithoutMemberMetrics] = TimeoutWarning },
+        },
+        new("file-system-frozen", "The file system of all members is frozen for 12s, once")
+        {
+            MustWarn = TimeoutWarning,
+            WarningExceptions = { [Deployment.SlowScrapes] = null, [Deployment.WithSlowExporter] = null, [Deployment.SharedName] = null },
         },
         new("hiccup-and-transfer", "All disks stall for 3s once, and the leadership is transferred") { MustNotFire = AnyAlert },
         new("cloud-volumes", "One fsync on each cloud volume takes 1s to 2s, every one to four minutes") { MustNotFire = AnyAlert },
@@ -220,9 +225,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
 
     /// <summary>Whether the scenario also pages with an older exporter.</summary>
     public bool PagedInEarlierReleases { get; init; } = Page is not null;
-
-    /// <summary>Whether the rules of the previous release page late or not at all, or send a false page.</summary>
-    public bool IsWrongInPreviousRules { get; init; }
 
     public string? MustWarn { get; init; }
 

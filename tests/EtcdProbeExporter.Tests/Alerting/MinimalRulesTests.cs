@@ -14,6 +14,7 @@ public sealed class MinimalRulesTests
             full => full.Alert == rule.Alert
                 && full.Labels["severity"] == rule.Labels["severity"]
                 && full.For == rule.For
+                && full.KeepFiringFor == (rule.KeepFiringFor == "" ? "2m" : rule.KeepFiringFor)
                 && GetThresholds(rule).IsSubsetOf(GetThresholds(full)),
             "{0} must match a default rule",
             rule.Alert));

@@ -12,7 +12,7 @@ public sealed class RuleValuesTests
     [InlineData("--set EtcdWalFsyncSlow.page=1s", "wal_fsync_duration_seconds_bucket[5m])) > 1\n")]
     [InlineData("--set EtcdWalFsyncSlow.page=1s", "1s).")]
     [InlineData("--set EtcdWalFsyncSlow.page_for=3m",
-        "for: 3m\n    keep_firing_for: 2m\n    labels:\n      severity: critical\n    annotations:\n      summary: etcd member WAL")]
+        "for: 3m\n    keep_firing_for: 30m\n    labels:\n      severity: critical\n    annotations:\n      summary: etcd member WAL")]
     [InlineData("--set EtcdProbeSlowWrites.slow=250ms", "le=\"0.25\"}[5m]")]
     [InlineData("--set EtcdWriteErrorBudgetBurn.allowed=1%", "ratio1h > 14.4 * 0.01\n")]
     [InlineData("--set EtcdEndpointDown.severity=critical",

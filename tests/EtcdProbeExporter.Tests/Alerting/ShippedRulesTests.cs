@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 
 namespace EtcdProbeExporter.Tests.Alerting;
@@ -65,6 +66,21 @@ public sealed class ShippedRulesTests
             GenerateAll(new RuleValues(new Dictionary<string, string> { [setting.Key] = overrideValue })).Should()
                 .NotBe(defaultOutput, setting.Key);
         }
+    }
+
+    [Theory]
+    [InlineData("etcd-server.rules.yml", "1m", "1m", "30m", "1h")]
+    [InlineData("etcd-server.rules.yml", "45m", "45m", "1h")]
+    [InlineData("etcd-server.rules.yml", "0s")]
+    [InlineData("minimal.yml", "1m", "30m", "1h")]
+    [InlineData("minimal.yml", "0s")]
+    public void Setting_can_extend_or_remove_the_hold_of_disk_alerts(string file, string keepFiringFor, params string[] expected)
+    {
+        var values = new RuleValues(new Dictionary<string, string> { ["keep_firing_for"] = keepFiringFor });
+
+        var rules = ShippedFiles.Generate(values).Single(generated => generated.Path == file).Content;
+
+        Regex.Matches(rules, @"(?<=keep_firing_for: )\w+").Select(hold => hold.Value).Distinct().Should().BeEquivalentTo(expected);
     }
 
     private static string GenerateAll(RuleValues values) => string.Concat(ShippedFiles.Generate(values).Select(file => file.Content));

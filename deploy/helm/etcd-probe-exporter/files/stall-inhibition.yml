@@ -1,4 +1,4 @@
-# Added to the inhibition rules in alertmanager.yml. That file groups a member's critical alerts into one page, but an AlertmanagerConfig
+# Added to the inhibition rules in alertmanager.yml. That file groups a hung member's alerts into one page, but an AlertmanagerConfig
 # cannot change how the site's own routes group alerts. A hung disk fires three critical alerts, so the first inhibits the later ones.
 # Alerts that are based on probes have no instance label.
 inhibit_rules:

@@ -244,7 +244,7 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
   {{- $value := include "exporter.rulePlaceholder" (prepend (splitList ":" .) $settings) }}
   {{- $json = replace (printf "${%s}" .) (toJson $value | trimPrefix `"` | trimSuffix `"`) $json }}
 {{- end }}
-{{- $keepFiringFor := include "exporter.duration" $settings.numbers.keep_firing_for }}
+{{- $keepFiringFor := float64 $settings.numbers.keep_firing_for }}
 {{- $groups := ($json | fromJson).groups }}
 {{- range $group := $groups }}
   {{- $rules := list }}
@@ -253,12 +253,15 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
       {{- $rules = append $rules $rule }}
     {{- else if eq (lower (get $texts $rule.enabled)) "true" }}
       {{- with $rule.for }}{{ $_ := set $rule "for" (include "exporter.forSeconds" (list $settings.numbers .) | include "exporter.duration") }}{{ end }}
-      {{- if ne $keepFiringFor "0s" }}{{ $_ := set $rule "keep_firing_for" $keepFiringFor }}{{ end }}
+      {{- if gt $keepFiringFor 0.0 }}
+        {{- $minimum := include "exporter.parse" (list "duration" (default "0s" $rule.minKeepFiringFor)) }}
+        {{- $_ := set $rule "keep_firing_for" (include "exporter.duration" (maxf $keepFiringFor $minimum)) }}
+      {{- end }}
       {{- $_ := set $rule.labels "severity" (get $texts (print "severity." (lower (get $texts $rule.labels.severity)))) }}
       {{- $_ := merge $rule.labels $settings.labels }}
       {{- with $texts.runbook_url }}{{ $_ := set $rule.annotations "runbook_url" (replace "{name}" $rule.alert .) }}{{ end }}
       {{- with $texts.dashboard_url }}{{ $_ := set $rule.annotations "dashboard_url" (print (regexReplaceAll "/+$" . "") $rule.dashboard) }}{{ end }}
-      {{- $rules = append $rules (omit $rule "enabled" "dashboard") }}
+      {{- $rules = append $rules (omit $rule "enabled" "dashboard" "minKeepFiringFor") }}
     {{- end }}
   {{- end }}
   {{- $_ := set $group "rules" $rules }}

@@ -93,7 +93,7 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
         get
         {
             var index = FindBucket(quantile: 1);
-            var others = Enumerable.Range(0, index).Sum(i => Buckets[i] * (GetLowerBound(i) + GetUpperBound(i)) / 2);
+            var others = Enumerable.Range(0, index).Sum(i => Buckets[i] * GetMiddle(i));
             var estimate = (Sum - others) / Math.Max(1, Buckets[index]);
             return ToTimeSpan(Math.Clamp(estimate, GetLowerBound(index), GetUpperBound(index)));
         }
@@ -109,9 +109,33 @@ internal sealed record LatencyHistogram(double FirstBound, ImmutableArray<long> 
         return added.Any(count => count < 0) ? null : new LatencyHistogram(FirstBound, added, Sum - earlier.Sum);
     }
 
+    public LatencyHistogram Add(LatencyHistogram other) =>
+        new(FirstBound, [.. Buckets.Zip(other.Buckets, (first, second) => first + second)], Sum + other.Sum);
+
+    /// <summary>
+    /// Returns the faster half of at least one observation. Its share of the sum is estimated from the middle of each bucket.
+    /// </summary>
+    public LatencyHistogram GetFasterHalf()
+    {
+        var faster = new long[Buckets.Length];
+        var remaining = Math.Max(1, Count / 2);
+        for (var i = 0; i < faster.Length; i++)
+        {
+            faster[i] = Math.Min(Buckets[i], remaining);
+            remaining -= faster[i];
+        }
+
+        return new LatencyHistogram(FirstBound, [.. faster], Sum * EstimateSum(faster) / EstimateSum(Buckets));
+
+        double EstimateSum(IEnumerable<long> buckets) => buckets.Select((count, i) => count * GetMiddle(i)).Sum();
+    }
+
     public double GetUpperBound(int index) => index == Buckets.Length - 1 ? double.PositiveInfinity : FirstBound * (1 << index);
 
     private double GetLowerBound(int index) => index == 0 ? 0 : GetUpperBound(index - 1);
+
+    /// <summary>The last bucket counts as if its bounds doubled too.</summary>
+    private double GetMiddle(int index) => (GetLowerBound(index) + (FirstBound * (1 << index))) / 2;
 
     private int FindBucket(double quantile)
     {

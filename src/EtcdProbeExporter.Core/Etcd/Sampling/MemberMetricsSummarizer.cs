@@ -29,7 +29,7 @@ internal static class MemberMetricsSummarizer
             CompactRevision = last.CompactRevision,
             SnapshotReceivers =
                 [.. samples.Where(s => last.RequestedAt - s.RequestedAt <= 2 * RecentWindow).SelectMany(s => s.SnapshotReceivers)],
-            PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTripSince(first, peer))],
+            PeerRoundTrips = [.. last.PeerRoundTrips.Select(peer => GetRoundTrip(samples, peer))],
             ResidentMemoryBytes = last.ResidentMemoryBytes,
             OpenFiles = last.OpenFiles,
             MaxOpenFiles = last.MaxOpenFiles,
@@ -112,11 +112,33 @@ internal static class MemberMetricsSummarizer
     private static LatencyHistogram? Subtract(LatencyHistogram? later, LatencyHistogram? earlier) =>
         earlier is null ? null : later?.Since(earlier);
 
-    private static PeerRoundTrip GetRoundTripSince(MemberMetricsSample first, PeerRoundTrip peer)
+    /// <summary>
+    /// Returns the round-trip time without connection setup: the faster of each pair of observations. The faster half of the whole window
+    /// would hide a delay that has just begun.
+    /// </summary>
+    private static PeerRoundTrip GetRoundTrip(ImmutableArray<MemberMetricsSample> samples, PeerRoundTrip peer)
     {
+        var inWindow = LatencyHistogram.EmptyPeer;
+        var counted = GetTotal(samples[0]);
+        foreach (var total in samples.Select(GetTotal))
+        {
+            if (total.Count - counted.Count >= PeerRoundTrip.ObservationsPerRecord && total.Since(counted) is { } added)
+            {
+                inWindow = inWindow.Add(added.GetFasterHalf());
+                counted = total;
+            }
+        }
+
+        if (inWindow.Count == 0)
+        {
+            return peer with { Latency = peer.Latency.GetFasterHalf() };
+        }
+
+        return peer with { Latency = inWindow, IsSinceStart = false };
+
         // etcd creates a peer's series with the first observation.
-        var earlier = first.PeerRoundTrips.FirstOrDefault(other => other.PeerId == peer.PeerId)?.Latency ?? LatencyHistogram.EmptyPeer;
-        return peer.Latency.Since(earlier) is { Count: > 0 } added ? peer with { Latency = added, IsSinceStart = false } : peer;
+        LatencyHistogram GetTotal(MemberMetricsSample sample) =>
+            sample.PeerRoundTrips.FirstOrDefault(other => other.PeerId == peer.PeerId)?.Latency ?? LatencyHistogram.EmptyPeer;
     }
 
     /// <summary>Returns the observations of the last <see cref="RecentWindow"/>, or of as much longer as it takes to have one.</summary>

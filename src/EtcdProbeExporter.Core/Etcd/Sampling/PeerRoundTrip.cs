@@ -6,7 +6,8 @@ namespace EtcdProbeExporter.Etcd.Sampling;
 /// <remarks>
 /// etcd measures it every four seconds, and keeps a moving average with a weight of 1/8 that starts at zero (xiang90/probing status.go).
 /// Each of its two probers records that average five seconds after the start, and then every 30 seconds (etcd
-/// server/etcdserver/api/rafthttp/probing_status.go).
+/// server/etcdserver/api/rafthttp/probing_status.go). One prober opens a new connection each time, so its observations include DNS, TCP
+/// and TLS setup (etcd-io/etcd#17837). A sample has all observations, and a summary has only those of the faster prober.
 /// </remarks>
 /// <param name="IsSinceStart">Whether the latency covers the life of the process, because the window has no observation.</param>
 internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, bool IsSinceStart = false)
@@ -14,12 +15,14 @@ internal sealed record PeerRoundTrip(ulong PeerId, LatencyHistogram Latency, boo
     /// <summary>The first record is this many times too low.</summary>
     public const double WarmUpFactor = 1 / AverageWeight;
 
+    /// <summary>One for each prober.</summary>
+    public const int ObservationsPerRecord = 2;
+
     /// <summary>A younger process reports too little.</summary>
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(90);
 
     private const double AverageWeight = 1.0 / 8;
     private const double MeasurementsPerRecord = 30.0 / 4;
-    private const int ObservationsPerRecord = 2;
 
     /// <summary>The usual round-trip time since the process started. A recent fault barely changes it. It errs on the high side.</summary>
     public TimeSpan Usual { get; init; }

@@ -206,6 +206,7 @@ groups:
             )
             or max by (job, instance) (etcd_probe_disk_in_flight_seconds{${probe_selector}}) > 5
         for: 10m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:

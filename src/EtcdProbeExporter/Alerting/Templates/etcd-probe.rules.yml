@@ -1,6 +1,7 @@
 ## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The role of a rule prefixes its settings when several
 ## rules share an alert name. Comments above the file, a group or a rule are copied to the generated file, unless they start with two hashes.
-## Every alert also gets keep_firing_for and runbook_url. It gets the diagnosis annotation if its description names the cluster, and the
+## A rule's own keep_firing_for is a minimum, which applies unless the setting of that name is 0s.
+## Every alert gets keep_firing_for and runbook_url. It gets the diagnosis annotation if its description names the cluster, and the
 ## first_step annotation if its description ends with a diagnosed step.
 ## The action of a rule is what its own step, after "Do now:", does to etcd or leads to. StepSafety.cs lists the actions that can be unsafe.
 ## One rule of each alert name has its first_steps. A key lists the causes that a step applies to, and the last one, "otherwise", is the default.
@@ -512,6 +513,29 @@ groups:
         action: start
         first_steps:
           otherwise: "Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
+      # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
+      # out, and so did either a put through every endpoint or the next one of the cluster probe. The puts are spread over the probe interval,
+      # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
+      # The offset gives the alerts in the last line a minute to report the same event.
+      - alert: EtcdClusterWritesTimedOut
+        expr: |-
+          min by (${cluster_labels}) (rate(etcd_probe_cluster_failures_total{${probe_selector},operation="put",reason="timeout"}[${range_1m}] offset 1m)) > 0
+            and (min by (${cluster_labels}) (rate(etcd_probe_failures_total{${probe_selector},operation="put",reason="timeout"}[${range_1m}] offset 1m)) > 0
+              or min by (${cluster_labels}) (etcd_probe_cluster_failures_total{${probe_selector},operation="put",reason="timeout"} offset 1m
+                - etcd_probe_cluster_failures_total{${probe_selector},operation="put",reason="timeout"} offset 2m) >= 2)
+            unless on (${cluster_labels}) count_over_time(ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled"}[10m])
+        keep_firing_for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd cluster writes timed out on all endpoints.
+          description: >-
+            Cluster {{ $labels.etcd_cluster }}: writes timed out on all endpoints for about ten seconds or longer. Clients may have lost their leases.
+            Do now: ${do_now}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
+        first_steps:
+          otherwise: "Run etcd-probe-exporter report --since 6h, and look for a backup, a snapshot or a network change at that time. Then check which clients restarted or failed over."
       - alert: EtcdSplitBrain
         role: ticket
         expr: |-
@@ -561,6 +585,7 @@ groups:
               and on (${exporter_labels}) last_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_1m}]) > min_over_time(etcd_probe_cluster_raft_term{${probe_selector}}[${range_4m}])
           )
         for: 5m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
@@ -774,6 +799,7 @@ groups:
             and etcd_endpoint:etcd_probe_put_slow:ratio5m offset 9m ${in_selected_clusters}
             or max by (${alert_labels}) ((etcd_probe_endpoint_state{${probe_selector},state="slow"} == 1) ${join_member})
         for: 1m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
@@ -979,6 +1005,7 @@ groups:
             and (etcd_cluster:etcd_probe_cluster_put_slow:increase90s > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase5m offset 5m >= ${EtcdWriteLatencyBudgetBurn.page_at_least})
             and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
         for: 2m
+        keep_firing_for: 30m
         labels:
           severity: critical
         annotations:
@@ -1001,6 +1028,7 @@ groups:
             and (etcd_cluster:etcd_probe_cluster_put_slow:increase10m > 0 or etcd_cluster:etcd_probe_cluster_put_slow:increase30m offset 30m >= ${EtcdWriteLatencyBudgetBurn.ticket_at_least})
             and on (${cluster_labels}) etcd_probe_cluster_attempts_total{${probe_selector}}
         for: 15m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:

@@ -3,6 +3,8 @@
 # alerts cannot fire while the exporter is down, and EtcdClusterNotMonitored pages instead.
 # The exceptions that use the exporter's metrics, and its diagnosis, need the etcd_cluster and etcd_endpoint labels that /sd/etcd adds.
 #
+# A slow disk lasts for days, with calm minutes in between. Its alerts therefore have a long keep_firing_for, so that they notify once.
+#
 # The label_replace(label_join(...)) around each expression only sets the node label: it keeps that of the target, or else takes the host from
 # the instance label. A template under "labels" would be shorter, but Prometheus cannot restore such an alert after a restart, and would start
 # its "for" duration again (QueryForStateSeries in rules/alerting.go).
@@ -24,12 +26,13 @@ groups:
               ),
           ${end_with_node}
         for: 10m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
           summary: etcd member WAL fsync latency is high.
           description: >-
-            ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.ticket}).
+            ${member}: p99 WAL fsync latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold ${EtcdWalFsyncSlow.ticket}).
             Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
@@ -38,7 +41,7 @@ groups:
           otherwise: "If member {member} is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of node {node}: find the process or the limit that slows it."
       ## The ranges [1m30s] here and [1m15s] for commits are literals, because they must not grow with scrape_interval.
       # Pages if a member's disk is slow, and is still so after the "for" duration.
-      # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come more often than every 50s. An fsync is long if it
+      # The second half is the threshold: the p99 over 5m is above it, or long fsyncs come at least every 35s. An fsync is long if it
       # exceeds the next bucket bound. A stalled disk completes few fsyncs, so the p99 of a busy member misses them.
       # The first half keeps one hiccup from paging: the last 90s had a long fsync, or the latest mean is above the threshold. The 90s are shorter
       # than the "for" duration, and longer than a minute, so a disk that is slow every minute pages. irate() applies if they hold only one scrape.
@@ -55,12 +58,14 @@ groups:
             ),
           ${end_with_node}
         for: 2m
+        keep_firing_for: 30m
         labels:
           severity: critical
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
-            ${member}: the slowest WAL fsyncs take about {{ $value | humanizeDuration }} (threshold ${EtcdWalFsyncSlow.page}).
+            ${member}: {{ if gt $value ${EtcdWalFsyncSlow.page in disk_bounds} }}the slowest WAL fsyncs take ${bucket_bound}{{ else }}WAL fsyncs
+            take {{ $value | humanizeDuration }} on average{{ end }} (threshold ${EtcdWalFsyncSlow.page}).
             Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
@@ -81,6 +86,7 @@ groups:
                 ${stalled_fsyncs}
               )[${range_5m}:5s]) >= 1,
           ${end_with_node}
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
@@ -103,6 +109,7 @@ groups:
                 ${stalled_fsyncs}
               )[15m:5s]) >= 3,
           ${end_with_node}
+        keep_firing_for: 30m
         labels:
           severity: critical
         annotations:
@@ -110,6 +117,29 @@ groups:
           description: >-
             ${member}: {{ $value | printf "%.0f" }} WAL fsyncs stalled for over 8s in the last 15 minutes. Clients may have lost their leases.
             Do now: ${member_step_or_default}
+          dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
+        action: look
+      ## The stalls label keeps this alert apart from the other warning of the same name.
+      # Warns for stalls that are too rare to page: 30 short ones or 3 long ones in an hour. A healthy cloud volume or a backup has fewer.
+      # The last line requires the same number of samples in every bucket, because a missing sample would look like stalls.
+      - alert: EtcdWalFsyncStalled
+        role: recurring
+        expr: |-
+          ${with_node}
+            (
+              increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[1h]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="${2 * EtcdWalFsyncSlow.page in disk_bounds}"}[1h]) >= 30
+                or increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="+Inf"}[1h]) - ignoring (le) increase(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector},le="4.096"}[1h]) >= 3
+            ) and stddev without (le) (count_over_time(etcd_disk_wal_fsync_duration_seconds_bucket{${etcd_selector}}[1h])) == 0,
+          ${end_with_node}
+        keep_firing_for: 1h
+        labels:
+          severity: warning
+          stalls: recurring
+        annotations:
+          summary: etcd member WAL fsync stalls repeatedly.
+          description: >-
+            ${member}: at least {{ $value | printf "%.0f" }} WAL fsyncs stalled in the last hour.
+            Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: look
       # The guard drops a p99 that is high only through interpolation, as for fsyncs.
@@ -124,12 +154,13 @@ groups:
               ),
           ${end_with_node}
         for: 10m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
           summary: etcd member backend commit latency is high.
           description: >-
-            ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.ticket}).
+            ${member}: p99 backend commit latency is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold ${EtcdBackendCommitSlow.ticket}).
             Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
@@ -149,12 +180,14 @@ groups:
             ),
           ${end_with_node}
         for: 2m
+        keep_firing_for: 30m
         labels:
           severity: critical
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
-            ${member}: the slowest backend commits take about {{ $value | humanizeDuration }} (threshold ${EtcdBackendCommitSlow.page}).
+            ${member}: {{ if gt $value ${EtcdBackendCommitSlow.page in disk_bounds} }}the slowest backend commits take ${bucket_bound}{{ else }}backend commits
+            take {{ $value | humanizeDuration }} on average{{ end }} (threshold ${EtcdBackendCommitSlow.page}).
             Do now: ${member_step_or}${do_now} ${unless_data_differs}{{ end }}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: relieve
@@ -242,6 +275,7 @@ groups:
               and increase(etcd_server_heartbeat_send_failures_total{${etcd_selector}}[${range_4m}]) > 0,
           ${end_with_node}
         for: 5m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
@@ -253,23 +287,25 @@ groups:
         action: look
         first_steps:
           otherwise: "Cause not determined. Check the WAL fsync latency of member {member}, and the CPU load and throttling on node {node}."
-      # The guard drops a p99 that is high only through interpolation, as for fsyncs.
+      # Half of etcd's samples include the DNS, TCP and TLS setup of a new connection (etcd-io/etcd#17837), so the quantile is one from the lower
+      # half. It must be in the threshold's bucket or above. Within that bucket, the mean must exceed the threshold too.
       - alert: EtcdPeerNetworkSlow
         expr: |-
           ${with_node}
-            histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${EtcdPeerNetworkSlow.ticket}
+            histogram_quantile(0.4, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) > ${0.5 * EtcdPeerNetworkSlow.ticket in peer_bounds}
               and (
-                histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdPeerNetworkSlow.ticket in peer_bounds}
+                histogram_quantile(0.4, rate(etcd_network_peer_round_trip_time_seconds_bucket{${etcd_selector}}[${range_5m}])) >= ${EtcdPeerNetworkSlow.ticket in peer_bounds}
                   or rate(etcd_network_peer_round_trip_time_seconds_sum{${etcd_selector}}[${range_5m}]) / rate(etcd_network_peer_round_trip_time_seconds_count{${etcd_selector}}[${range_5m}]) > ${EtcdPeerNetworkSlow.ticket}
               ),
           ${end_with_node}
         for: 10m
+        keep_firing_for: 1h
         labels:
           severity: warning
         annotations:
           summary: etcd peer round-trip time is high.
           description: >-
-            ${member}: p99 RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }} (threshold ${EtcdPeerNetworkSlow.ticket}).
+            ${member}: the RTT to peer {{ $labels.To }} is about {{ $value | humanizeDuration }}, estimated from bucket bounds (threshold ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${explained_step_or_default}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: look

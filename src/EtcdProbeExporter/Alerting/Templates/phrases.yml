@@ -84,6 +84,9 @@ with_node: 'label_replace(label_join('
 end_with_node: '"node", ";", "node", "instance"), "node", "$1$2", "node", "([^;]+);.*|;(.*?)(?::[0-9]+)?")'
 member: 'Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }})'
 
+# The value of histogram_quantile(1, ...) for a disk. The last two buckets both give 8.192, so only a lower bound is known for them.
+bucket_bound: '{{ if ge $value 8.192 }}over 4.096s{{ else }}up to {{ $value | humanizeDuration }}{{ end }}, a bucket bound'
+
 # The ends of descriptions whose value is the time that is left, which can be negative.
 reaches_quota: >-
   {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached its

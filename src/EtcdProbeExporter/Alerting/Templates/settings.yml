@@ -10,7 +10,7 @@ scrape_interval:
 keep_firing_for:
   duration: 2m
   limits: at most 1h
-  help: How long an alert keeps firing after its condition clears, so that an exporter restart does not resolve it. 0s disables this.
+  help: How long an alert keeps firing after its condition clears, so that an exporter restart does not resolve it. Alerts about slowness keep firing for at least 30m, and their warnings for 1h. 0s disables this for all alerts.
 
 election_timeout:
   duration: 1s
@@ -241,7 +241,7 @@ EtcdPeerNetworkSlow.ticket:
   duration: 150ms
   limits: 1ms to 3s
   grows_with: election_timeout
-  help: p99 round-trip time between two members that triggers the warning. The default is 15% of the election timeout.
+  help: Round-trip time between two members, without connection setup, that triggers the warning. The default is 15% of the election timeout.
 
 EtcdWatchersSlow.more_than:
   number: 0

@@ -130,7 +130,31 @@ public sealed class MemberMetricsHistoryTests
         var last = Sample(5) with { PeerRoundTrips = [first.PeerRoundTrips[0], new(3, Peer((0.001, 4), (0.2, 2)), true)] };
 
         History(first, last).Summary!.PeerRoundTrips.Select(peer => (peer.PeerId, peer.Latency.Count, peer.IsSinceStart))
-            .Should().Equal((2, 4, true), (3, 2, false));
+            .Should().Equal((2, 2, true), (3, 1, false));
+    }
+
+    [Theory]
+    [InlineData(0.07, 0.23)]
+    [InlineData(0.2, 0.62)]
+    [InlineData(0.2, 0.2)]
+    public void Round_trip_time_excludes_connection_setup(double roundTrip, double withSetup)
+    {
+        var first = Sample(0) with { PeerRoundTrips = [new(2, Peer((roundTrip, 4), (withSetup, 4)), true)] };
+        var last = Sample(30) with { PeerRoundTrips = [new(2, Peer((roundTrip, 5), (withSetup, 5)), true)] };
+
+        var latencies = new[] { History(first), History(first, last) }.Select(history => history.Summary!.PeerRoundTrips[0].Latency);
+
+        latencies.SelectMany(latency => new[] { latency.Mean, latency.P99 }).Should()
+            .AllSatisfy(value => value.Should().BeCloseTo(Seconds(roundTrip), Seconds(roundTrip / 5)));
+    }
+
+    [Fact]
+    public void Round_trip_time_shows_a_delay_from_its_first_record()
+    {
+        var calm = Sample(5) with { PeerRoundTrips = [new(2, Peer((0.001, 1), (0.003, 1)), true)] };
+        var delayed = Sample(35) with { PeerRoundTrips = [new(2, Peer((0.001, 1), (0.003, 1), (0.2, 1), (0.6, 1)), true)] };
+
+        History(Sample(0), calm, delayed).Summary!.PeerRoundTrips[0].Latency.P99.Should().BeGreaterThan(Seconds(0.15));
     }
 
     [Theory]
