@@ -19,6 +19,7 @@ public sealed class DashboardReplayTests
     private const string Put = "Put latency (p99)";
     private const string Wal = "WAL fsync latency (p99)";
     private const string Commit = "Backend commit latency (p99)";
+    private const string WalStalls = "WAL fsync stalls (5m)";
     private const int ScrapeSeconds = 15;
 
     /// <summary>
@@ -35,6 +36,8 @@ public sealed class DashboardReplayTests
     private static readonly Query[] PutLatencies = [Find(Cluster, Put, "{{display_name}}"), Find(Disk, Put)];
     private static readonly Query[] WalLatencies = [Find(Cluster, Wal, "{{name}}"), Find(Disk, Wal, "{{name}}")];
     private static readonly Query[] CommitLatencies = [Find(Cluster, Commit, "{{name}}"), Find(Disk, Commit)];
+    private static readonly Query[] ClusterStalls = [Find(Cluster, WalStalls, "{{name}}")];
+    private static readonly Query[] DiskStalls = [Find(Disk, WalStalls), Find(Disk, "Backend commit stalls (5m)")];
     private static readonly Query[] Leaders = [Find(Cluster, "Leaders and terms", "{{leader_name}}")];
     private static readonly Query[] NoLeader = [Find(Cluster, "Leaders and terms", "no leader")];
     private static readonly Query[] Writes = [Find(Cluster, "Cluster state", "writes")];
@@ -55,6 +58,8 @@ public sealed class DashboardReplayTests
         .. Never(PutLatencies, "> 0.5"),
         .. Never(WalLatencies, "> 0.5"),
         .. Never(CommitLatencies, "> 0.25"),
+        .. Ever(ClusterStalls, "name", "== 0", "m0", "m1", "m2"),
+        .. Never([.. ClusterStalls, .. DiskStalls], "!= 0"),
         .. Ever(Leaders, "leader_name", "> 1", "m0"),
         .. Never(NoLeader, "== 0"),
         .. Never(Writes, "!= 5"),
@@ -117,6 +122,16 @@ public sealed class DashboardReplayTests
     ]);
 
     [ToolFact("promtool")]
+    public Task Stalls_that_the_p99_hides_single_out_the_member_at_every_range() => ReplayAsync(
+        "healthy",
+        [
+            .. Never(WalLatencies, "> 0.025"),
+            .. Ever(ClusterStalls, "name", "> 0", "m1"),
+            .. Ever(DiskStalls, "etcd_member", "> 0", "m1"),
+        ],
+        ModelBusyDisksWithStallsOnM1);
+
+    [ToolFact("promtool")]
     public Task Latencies_are_normal_again_soon_after_the_disks_recover() => ReplayAsync(
         "slow-disks",
         [
@@ -143,6 +158,7 @@ public sealed class DashboardReplayTests
         [
             .. Ever([Find(Cluster, Wal, "{{member_name}}")], "member_name", "> 0.5", "m0", "m1", "m2"),
             .. Ever([Find(Cluster, Commit, "{{member_name}}")], "member_name", "> 0.25", "m0", "m1", "m2"),
+            .. Ever([Find(Cluster, WalStalls, "{{member_name}}")], "member_name", "> 0", "m0", "m1", "m2"),
             .. Never([Find(Cluster, Wal, "{{name}}")], "> 0"),
         ],
         series => series.IsMember ? series with { Name = Regex.Replace(series.Name, @",etcd_\w+=""[^""]*""", "") } : series);
@@ -198,6 +214,25 @@ public sealed class DashboardReplayTests
                 selected.Select(series => (series.Name, Extend(series))),
                 checks.Select(check => check with { Panel = $"{check.Panel} ({exporter})" }));
         }
+    }
+
+    /// <summary>Gives every disk 100 fast operations per second, and m1's also three of two seconds, 30 seconds apart.</summary>
+    private static RecordedSeries ModelBusyDisksWithStallsOnM1(RecordedSeries series)
+    {
+        var bucket = Regex.Match(series.Name, @"^etcd_disk_.*\ble=""([^""]+)""");
+        if (!bucket.Success)
+        {
+            return series;
+        }
+
+        var hasStalls = series.Name.Contains("etcd_member=\"m1\"", StringComparison.Ordinal)
+            && bucket.Groups[1].Value is "2.048" or "4.096" or "8.192" or "+Inf";
+        var faultScrape = (int)(Recording.FaultAt / Recording.ScrapeInterval);
+        var counts =
+            from scrape in Enumerable.Range(0, 3 * faultScrape)
+            let stalls = hasStalls ? Math.Clamp((scrape - faultScrape) / 2, 0, 3) : 0
+            select (100 * ScrapeSeconds * scrape) + stalls;
+        return series with { Values = [.. counts.Select(count => count.ToString(CultureInfo.InvariantCulture))] };
     }
 
     /// <summary>Continues a series for 30 minutes. A gauge keeps its last value, and a counter keeps its last rate.</summary>
