@@ -24,7 +24,8 @@ internal sealed class CheckDiskCommand() : CliCommand("check-disk", Output)
 
         Tests whether the disk that holds the directory DIR is fast enough for etcd.
         Like etcd's WAL, the test appends records to a file and calls fdatasync after
-        each one. The disk passes if the p99 fdatasync latency is below 10 ms.
+        each one. The disk passes if the p99 fdatasync latency is below 10 ms and no
+        call takes over 500 ms. A test this short can miss stalls.
 
         The test writes up to {DiskBenchmark.MaxFileSize >> 20} MiB for up to {DiskBenchmark.MaxDuration.TotalSeconds} seconds, then deletes the file.
         It slows down any etcd member that uses the same disk.

@@ -25,21 +25,15 @@ internal static class DiskReportFormatter
     /// <summary>Formats the result as a summary sentence followed by the measurements.</summary>
     public static string FormatText(string directory, DiskAssessment assessment, DiskMeasurement measurement, int width)
     {
-        var name = QuotedText.QuoteIfNeeded(directory);
-        var p99 = DisplayFormat.FormatLatency(assessment.P99);
-        var limit = $"etcd recommends less than {DisplayFormat.FormatLatency(LatencyLimits.RecommendedFsync)}";
-        var summary = assessment.IsFastEnough
-            ? $"The disk that holds {name} is fast enough for etcd: p99 fdatasync latency is {p99} ({limit})."
-            : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). "
-                + "Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
-                + "Otherwise, move etcd to a local SSD.";
+        var summary = $"The disk that holds {QuotedText.QuoteIfNeeded(directory)} {DescribeResult(assessment, measurement.Duration)}";
         var space = measurement.Space;
         var inodesLine = space.Inodes is var (free, all) ? $"inodes  {free} of {all} free\n" : "";
         return Wrap(summary, width) + $"""
 
             p50     {DisplayFormat.FormatLatency(assessment.Median)}
-            p99     {p99}
+            p99     {DisplayFormat.FormatLatency(assessment.P99)}
             max     {DisplayFormat.FormatLatency(assessment.Max)}
+            stalls  {assessment.Stalls} over {DisplayFormat.FormatLatency(DiskAssessment.StallLength)}
             writes  {measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds:0} per second (sequential)
             space   {DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free
 
@@ -53,6 +47,30 @@ internal static class DiskReportFormatter
             + (isDeleted ? "" : $" The test file {DiskBenchmark.FileName} could not be deleted. Delete it after the disk recovers."),
         width);
 
+    private static string DescribeResult(DiskAssessment assessment, TimeSpan testDuration)
+    {
+        var duration = DisplayFormat.FormatDuration(testDuration);
+        var p99 = $"p99 fdatasync latency is {DisplayFormat.FormatLatency(assessment.P99)} "
+            + $"(etcd recommends less than {DisplayFormat.FormatLatency(LatencyLimits.RecommendedFsync)})";
+        if (assessment.IsFastEnough)
+        {
+            return $"is fast enough for etcd: {p99}. A test of {duration} can miss stalls, so this result does not disprove an alert.";
+        }
+
+        if (!assessment.HasLowP99)
+        {
+            return $"is too slow for etcd: {p99}. Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
+                + "Otherwise, move etcd to a local SSD.";
+        }
+
+        var longest = DisplayFormat.FormatLatency(assessment.Max);
+        var stalls = assessment.Stalls == 1
+            ? $"once in {duration}, for {longest}"
+            : $"{assessment.Stalls} times in {duration}, for up to {longest}";
+        return $"is too slow for etcd: fdatasync stalled {stalls}. "
+            + "Check for other I/O with iostat -x 1, and for drive errors with dmesg -T.";
+    }
+
     private static string Wrap(string sentence, int width) => TextWrapper.Wrap(sentence, 0, "", width);
 
     /// <summary>Formats the result as JSON.</summary>
@@ -63,6 +81,7 @@ internal static class DiskReportFormatter
         ["p50_seconds"] = assessment.Median.TotalSeconds,
         ["p99_seconds"] = assessment.P99.TotalSeconds,
         ["max_seconds"] = assessment.Max.TotalSeconds,
+        ["stalls"] = assessment.Stalls,
         ["recommended_seconds"] = LatencyLimits.RecommendedFsync.TotalSeconds,
         ["writes"] = measurement.FsyncDurations.Count,
         ["writes_per_second"] = Math.Round(measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds, 1),

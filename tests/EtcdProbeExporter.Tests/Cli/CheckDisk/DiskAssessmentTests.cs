@@ -42,6 +42,21 @@ public sealed class DiskAssessmentTests
             .Should().OnlyContain(line => line.Length <= 80);
     }
 
+    [Theory]
+    [InlineData(0, true, "A test of 15 s can miss stalls")]
+    [InlineData(1, false, "stalled once in 15 s, for 2.95 s")]
+    [InlineData(3, false, "stalled 3 times in 15 s, for up to 2.95 s")]
+    public void Disk_with_a_low_p99_passes_only_without_stalls(int stalls, bool isFastEnough, string expected)
+    {
+        var measurement = new DiskMeasurement([.. CreateLatencies(5000, stalls, 2950)], TimeSpan.FromSeconds(15), Space);
+
+        var assessment = DiskAssessment.FromLatencies(measurement.FsyncDurations);
+
+        assessment.IsFastEnough.Should().Be(isFastEnough);
+        DiskReportFormatter.FormatText("/a", assessment, measurement, 1000).Should().Contain(expected);
+        DiskReportFormatter.FormatJson("/a", assessment, measurement).Should().Contain($"\"stalls\": {stalls},");
+    }
+
     [Fact]
     public void Report_omits_inodes_if_the_file_system_has_no_limit()
     {
