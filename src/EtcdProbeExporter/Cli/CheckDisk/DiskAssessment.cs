@@ -9,11 +9,8 @@ internal sealed record DiskAssessment(TimeSpan Median, TimeSpan P99, TimeSpan Ma
     /// <summary>The default length from which EtcdWalFsyncSlow counts an fsync as a stall. It is half the election timeout.</summary>
     public static readonly TimeSpan StallLength = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Whether the p99 latency is below etcd's recommended limit.</summary>
-    public bool HasLowP99 => P99 < LatencyLimits.RecommendedFsync;
-
     /// <summary>Whether the disk passes. A stall is one call among thousands, so the p99 does not show it.</summary>
-    public bool IsFastEnough => HasLowP99 && Stalls == 0;
+    public bool IsFastEnough => P99 < LatencyLimits.RecommendedFsync && Stalls == 0;
 
     /// <param name="fsyncDurations">The fdatasync durations. There must be at least one.</param>
     public static DiskAssessment FromLatencies(IEnumerable<TimeSpan> fsyncDurations)

@@ -57,7 +57,7 @@ internal static class DiskReportFormatter
             return $"is fast enough for etcd: {p99}. A test of {duration} can miss stalls, so this result does not disprove an alert.";
         }
 
-        if (!assessment.HasLowP99)
+        if (assessment.Stalls == 0)
         {
             return $"is too slow for etcd: {p99}. Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
                 + "Otherwise, move etcd to a local SSD.";

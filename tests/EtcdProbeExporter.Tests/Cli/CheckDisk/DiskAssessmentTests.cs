@@ -46,7 +46,8 @@ public sealed class DiskAssessmentTests
     [InlineData(0, true, "A test of 15 s can miss stalls")]
     [InlineData(1, false, "stalled once in 15 s, for 2.95 s")]
     [InlineData(3, false, "stalled 3 times in 15 s, for up to 2.95 s")]
-    public void Disk_with_a_low_p99_passes_only_without_stalls(int stalls, bool isFastEnough, string expected)
+    [InlineData(60, false, "stalled 60 times")] // The p99 is too high as well.
+    public void Disk_passes_only_without_stalls(int stalls, bool isFastEnough, string expected)
     {
         var measurement = new DiskMeasurement([.. CreateLatencies(5000, stalls, 2950)], TimeSpan.FromSeconds(15), Space);
 
