@@ -21,4 +21,7 @@ internal sealed record IncidentCost
 
     [Description("Endpoints through which writes failed, in the order in which they began to fail.")]
     public IReadOnlyList<EndpointCost> Endpoints { get => field ?? []; init; }
+
+    /// <summary>Returns the endpoints without those that looked stalled in one evaluation, but completed every write in time.</summary>
+    public IReadOnlyList<EndpointCost> GetEndpointOutages() => [.. Endpoints.Where(e => e.NotWritableSeconds > 0 || WritesFailed > 0)];
 }

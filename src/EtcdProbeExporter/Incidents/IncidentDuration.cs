@@ -36,7 +36,11 @@ internal static class IncidentDuration
     {
         var total = GetSeconds(incident);
         var error = Math.Clamp(total * MaxMeasurementErrorRatio, 1, MaxMeasurementErrorSeconds);
-        var shown = TimeSpan.FromSeconds(seconds >= total - error ? total : seconds);
-        return (IsStartKnown(incident) || shown.TotalSeconds < 1 ? "" : "at least ") + DisplayFormat.FormatDuration(shown);
+        var shown = seconds >= total - error ? total : seconds;
+        return (IsStartKnown(incident) || shown < 1 ? "" : "at least ") + FormatSeconds(shown);
     }
+
+    /// <summary>Formats a measured duration. A fault that only one evaluation saw measures zero, although it did take time.</summary>
+    public static string FormatSeconds(double seconds) =>
+        seconds > 0 ? DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds)) : "less than a second";
 }

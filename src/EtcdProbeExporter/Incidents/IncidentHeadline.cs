@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Diagnostics.Checks.Disk;
 using EtcdProbeExporter.Diagnostics.Checks.Exporter;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
@@ -20,7 +21,10 @@ internal static class IncidentHeadline
     /// a lower bound. A bound below one second is omitted.
     /// </summary>
     public static string FormatWithoutHistory(Incident incident) =>
-        Format(incident, hasHistory: false, seconds => seconds < 1 ? "" : $" for at least {FormatSeconds(Math.Floor(seconds))}");
+        Format(
+            incident,
+            hasHistory: false,
+            seconds => seconds < 1 ? "" : $" for at least {IncidentDuration.FormatSeconds(Math.Floor(seconds))}");
 
     private static string Format(Incident incident, bool hasHistory, Func<double, string> lasting)
     {
@@ -55,8 +59,35 @@ internal static class IncidentHeadline
             return cause.Text; // It names the member and quotes the figures.
         }
 
+        return SummarizeCause(incident);
+    }
+
+    /// <summary>Describes the cause in a few words, without figures.</summary>
+    public static string SummarizeCause(Incident incident)
+    {
+        var cause = incident.Cause;
+        var isOngoing = HasOngoingFault(incident);
         var subject = cause.Endpoint is null ? "The cluster" : DisplayFormat.FormatSubject(GetSubject(cause), incident.Cluster);
-        return $"{subject} {GetPredicate(cause, isOngoing)}";
+        return DescribeStalledDisks(cause, incident, isOngoing) ?? $"{subject} {GetPredicate(cause, isOngoing)}";
+    }
+
+    /// <summary>
+    /// Names every member whose disk stalled about as long as the fault's, because a fault has only one member. Returns null unless there
+    /// are several.
+    /// </summary>
+    private static string? DescribeStalledDisks(Fault fault, Incident incident, bool isOngoing)
+    {
+        var members = incident.MemberMetrics ?? [];
+        var suspect = members.FirstOrDefault(member => member.Endpoint == fault.Endpoint);
+        if (fault.Definition != SlowDiskSearch.SlowFsyncs || suspect?.LongestWalFsyncSeconds is not { } seconds)
+        {
+            return null;
+        }
+
+        var stalled = members.Where(member => member.LongestWalFsyncSeconds >= StallAttribution.SimilarLengthRatio * seconds);
+        var names = stalled.Select(member => member.Member.Length > 0 ? member.Member : member.Endpoint).ToList();
+        var have = isOngoing ? "have" : "had";
+        return names.Count > 1 ? $"{DisplayFormat.JoinNames(names)} {have} slow disks" : null;
     }
 
     /// <summary>Returns the fault's own text while it lasts. Afterward, that text is quoted, because it is in the present tense.</summary>
@@ -68,7 +99,9 @@ internal static class IncidentHeadline
             return fault.Text;
         }
 
-        return $"{GetSubject(fault)} {GetPredicate(fault, isOngoing: false)}. Reported then: {fault.Text}";
+        var summary = DescribeStalledDisks(fault, incident, isOngoing: false)
+            ?? $"{GetSubject(fault)} {GetPredicate(fault, isOngoing: false)}";
+        return $"{summary}. Reported then: {fault.Text}";
     }
 
     private static string GetPredicate(Fault fault, bool isOngoing) =>
@@ -116,8 +149,8 @@ internal static class IncidentHeadline
             return [$"{recovered.Count} other endpoints failed earlier and have recovered"];
         }
 
-        return recovered.Select(
-            f => $"{GetSubject(f)} {GetPredicate(f, isOngoing: false)} for {FormatSeconds(f.Seconds)} and has recovered");
+        return recovered.Select(f =>
+            $"{GetSubject(f)} {GetPredicate(f, isOngoing: false)} for {IncidentDuration.FormatSeconds(f.Seconds)} and has recovered");
     }
 
     /// <summary>Whether the fault ended because its endpoint is no longer probed.</summary>
@@ -172,7 +205,8 @@ internal static class IncidentHeadline
         var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
         var failing = incident.Faults.Where(f => f.Until is null && EndpointStateTraits.FailsWritesIn(f.State))
             .Select(f => f.Endpoint).ToHashSet();
-        var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
+        var outages = isOngoing ? cost.Endpoints : cost.GetEndpointOutages();
+        var worst = outages.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
             .ThenByDescending(e => e.NotWritableSeconds)
             .FirstOrDefault();
         var isWorstFailing = isOngoing && failing.Contains(worst?.Endpoint);
@@ -234,7 +268,7 @@ internal static class IncidentHeadline
     {
         if (!isOngoing)
         {
-            return "Writes continued to succeed";
+            return cause.IsDegradation && cost.WritesFailed > 0 ? "Some probe writes failed" : "Writes continued to succeed";
         }
 
         if (cost.Endpoints.Count > 0)
@@ -266,6 +300,4 @@ internal static class IncidentHeadline
         var intermittently = onsets > 1 ? " intermittently" : "";
         return $"Writes through {name} {failed}{intermittently}{lasting(endpoint.NotWritableSeconds)}";
     }
-
-    private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));
 }

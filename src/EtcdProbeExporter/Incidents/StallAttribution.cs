@@ -14,6 +14,9 @@ namespace EtcdProbeExporter.Incidents;
 /// </summary>
 internal sealed record StallAttribution
 {
+    /// <summary>Members start their fsyncs at different moments, so one may measure only this share of a common stall.</summary>
+    public const double SimilarLengthRatio = 0.25;
+
     public static readonly StallAttribution None = new();
 
     /// <summary>A shorter fsync makes no probe time out at the default settings, so it explains no outage.</summary>
@@ -27,7 +30,7 @@ internal sealed record StallAttribution
         var longer =
             from member in state.Members
             let fsync = member.Probes.Metrics?.LongestFsync
-            where fsync?.Length >= MinLength && !(Stalls.GetValueOrDefault(member.Label)?.Length >= fsync.Length)
+            where fsync is not null && !(Stalls.GetValueOrDefault(member.Label)?.Length >= fsync.Length)
             let endedAt = state.TakenAt - (state.Probes.TakenAt - fsync.SampledAt)
             where endedAt > incident.Began
             let name = DisplayFormat.GetUniqueMemberName(member.Probes, state.View)
@@ -53,16 +56,24 @@ internal sealed record StallAttribution
         return others.Count == incident.Faults.Count ? incident : incident with { Faults = IncidentCause.Mark(others) };
     }
 
-    /// <summary>Returns the overlapping stalls that cover most of the outage, or of the incident if it had no outage.</summary>
+    /// <summary>
+    /// Returns the stall that covers most of the outage, or of the incident if it had no outage, and the similar ones that overlap it.
+    /// </summary>
     private List<Stall> FindExplainingStalls(Incident incident)
     {
         var cost = incident.Cost;
         var outageSeconds = cost.Endpoints.Select(endpoint => endpoint.NotWritableSeconds).Append(cost.NotWritableSeconds ?? 0).Max();
         var affectedSeconds = outageSeconds > 0 ? outageSeconds : incident.DurationSeconds;
-        var covering = Stalls.Values.Where(stall => 2 * stall.Length.TotalSeconds > affectedSeconds && !WasPaused(stall, incident))
-            .ToList();
-        var longest = covering.MaxBy(stall => stall.Length);
-        var overlapping = covering.Where(stall => (stall.EndedAt - longest!.EndedAt).Duration() < longest.Length);
+        var candidates = Stalls.Values.Where(stall => !WasPaused(stall, incident)).ToList();
+        var longest = candidates.MaxBy(stall => stall.Length);
+        if (longest is null || longest.Length < MinLength || 2 * longest.Length.TotalSeconds <= affectedSeconds)
+        {
+            return [];
+        }
+
+        var overlapping = candidates
+            .Where(stall => stall.Length >= SimilarLengthRatio * longest.Length)
+            .Where(stall => (stall.EndedAt - longest.EndedAt).Duration() < longest.Length);
         return [.. overlapping.OrderBy(stall => stall.Name, StringComparer.Ordinal)];
     }
 

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -15,6 +16,10 @@ internal sealed record WorstMemberMetrics
 
     [Description("Estimated p99 of WAL fsyncs.")]
     public double? WalFsyncP99Seconds { get; init; }
+
+    [Description("Estimated length of the longest WAL fsync. Omitted if none took over a second, and by older releases.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? LongestWalFsyncSeconds { get; init; }
 
     [Description("Estimated p99 of backend commits.")]
     public double? BackendCommitP99Seconds { get; init; }

@@ -60,6 +60,7 @@ internal static class WorstMetricsAccumulator
         {
             Member = name.Length > 0 ? name : worst.Member,
             WalFsyncP99Seconds = Max(worst.WalFsyncP99Seconds, GetP99(metrics.WalFsync, metrics.RecentWalFsync)),
+            LongestWalFsyncSeconds = Max(worst.LongestWalFsyncSeconds, metrics.LongestFsync?.Length.TotalSeconds),
             BackendCommitP99Seconds = Max(worst.BackendCommitP99Seconds, GetP99(metrics.BackendCommit, metrics.RecentBackendCommit)),
             PeerRoundTripP99Seconds = roundTrip,
             SlowestPeer = slowestPeer,

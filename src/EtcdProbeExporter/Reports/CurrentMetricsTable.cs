@@ -45,6 +45,7 @@ internal static class CurrentMetricsTable
         return
         [
             .. GetDiskRows(thresholds.WalFsync),
+            MemberMetricsRows.LongestStall(metrics.Select(m => m?.LongestFsync?.Length)),
             .. GetDiskRows(thresholds.BackendCommit),
             .. PeerRoundTripRows.Create(columns, diagnosis),
             .. hasProblem ? GetPeerLoadRows(columns) : [],
@@ -66,7 +67,33 @@ internal static class CurrentMetricsTable
                 var cells = columns.Select(c => CreateDiskCell(c, disk.Recent, disk.Threshold));
                 yield return MemberMetricsRows.Disk(disk, cells) with { Label = "  last few seconds" };
             }
+
+            if (CreateStallRow(disk, metrics) is { IsHighlighted: true } stalls)
+            {
+                yield return stalls;
+            }
         }
+    }
+
+    private static MemberMetricsRow CreateStallRow(DiskOperation disk, List<MemberMetricsSummary?> members) => new(
+        $"  stalls over {DisplayFormat.FormatLatency(disk.StallLength)}",
+        [.. members.Select(member => CreateStallCell(disk, member))],
+        MemberMetricsRows.StallLegend);
+
+    private static TableCell CreateStallCell(DiskOperation disk, MemberMetricsSummary? metrics)
+    {
+        if (metrics is null || disk.InWindow(metrics) is not { Count: > 0 } latency)
+        {
+            return MemberMetricsRow.Unknown;
+        }
+
+        var stalls = disk.CountStalls(latency);
+        if (stalls == 0)
+        {
+            return new("0");
+        }
+
+        return new($"{stalls}", disk.HasFrequentStalls(metrics) ? Severity.Critical : Severity.Warning);
     }
 
     private static IEnumerable<MemberMetricsRow> GetPeerLoadRows(List<MemberColumn> columns)

@@ -36,6 +36,7 @@ internal static class IncidentMetricsTable
         MemberMetricsRow[] rows =
         [
             MemberMetricsRows.Disk(fsync, members.Select(m => CreateCell(m.WalFsyncP99Seconds, fsync.Threshold))),
+            MemberMetricsRows.LongestStall(members.Select(m => ToTimeSpan(m.LongestWalFsyncSeconds))),
             MemberMetricsRows.Disk(commit, members.Select(m => CreateCell(m.BackendCommitP99Seconds, commit.Threshold))),
             MemberMetricsRows.PeerRoundTrip(members.Select(m => CreatePeerCell(m, shorten, thresholds)), thresholds),
             MemberMetricsRows.Cpu(members.Select(m => m.CpuCores)),

@@ -16,6 +16,11 @@ internal static class IncidentReportFormatter
     public static string FormatText(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
     {
         var text = new StringBuilder();
+        if (incidents.Count > 1)
+        {
+            AppendTextOverview(text, incidents, width);
+        }
+
         foreach (var incident in incidents)
         {
             text.Append(text.Length > 0 ? "\n" : "").Append(incident.Cluster).Append(": ")
@@ -47,6 +52,11 @@ internal static class IncidentReportFormatter
     public static string FormatMarkdown(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter)
     {
         var text = new StringBuilder("# etcd incidents\n");
+        if (incidents.Count > 1)
+        {
+            AppendMarkdownOverview(text, incidents);
+        }
+
         foreach (var incident in incidents)
         {
             text.Append(
@@ -84,10 +94,11 @@ internal static class IncidentReportFormatter
     public static string FormatImpact(Incident incident)
     {
         var cost = incident.Cost;
+        var outages = cost.GetEndpointOutages();
         var parts = new List<string>();
 
         // Writes are rarely attempted during an alarm, so a count of zero would contradict the durations that follow.
-        if (cost.WritesFailed > 0 || (cost.NotWritableSeconds is not > 0 && cost.Endpoints.Count == 0))
+        if (cost.WritesFailed > 0 || (cost.NotWritableSeconds is not > 0 && outages.Count == 0))
         {
             parts.Add($"{cost.WritesFailed} probe {(cost.WritesFailed == 1 ? "write" : "writes")} failed");
         }
@@ -97,7 +108,7 @@ internal static class IncidentReportFormatter
             parts.Add($"no endpoint acknowledged writes for {IncidentDuration.FormatOutage(incident, seconds)}");
         }
 
-        parts.AddRange(cost.Endpoints.Select(e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for "
+        parts.AddRange(outages.Select(e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for "
             + IncidentDuration.FormatOutage(incident, e.NotWritableSeconds)));
         if (cost.SlowestWriteSeconds is { } slowest)
         {
@@ -105,6 +116,42 @@ internal static class IncidentReportFormatter
         }
 
         return string.Join("; ", parts);
+    }
+
+    private static void AppendTextOverview(StringBuilder text, IReadOnlyList<Incident> incidents, int width)
+    {
+        var rows = GetOverviewRows(incidents);
+        var durationWidth = rows.Max(row => row.Duration.Length);
+        text.Append($"{incidents.Count} incidents:\n");
+        foreach (var (began, duration, cause) in rows)
+        {
+            var prefix = $"  {began}  {duration.PadRight(durationWidth)}  ";
+            text.Append(prefix).Append(TextWrapper.Wrap(cause, prefix.Length, "    ", width));
+        }
+    }
+
+    private static void AppendMarkdownOverview(StringBuilder text, IReadOnlyList<Incident> incidents)
+    {
+        text.Append("\n| began | duration | cause |\n|---|---|---|\n");
+        foreach (var (began, duration, cause) in GetOverviewRows(incidents))
+        {
+            text.Append($"| {began} | {duration} | {EscapeMarkdown(cause)} |\n");
+        }
+    }
+
+    /// <summary>Returns one row for each incident, oldest first, so that a problem that recurs shows its period.</summary>
+    private static List<OverviewRow> GetOverviewRows(IReadOnlyList<Incident> incidents)
+    {
+        var hasSeveralClusters = incidents.Any(incident => incident.Cluster != incidents[0].Cluster);
+        return [.. incidents.OrderBy(incident => incident.Began).Select(CreateRow)];
+
+        OverviewRow CreateRow(Incident incident)
+        {
+            var cluster = hasSeveralClusters ? $"{incident.Cluster}: " : "";
+            var status = IncidentHeadline.HasOngoingFault(incident) ? " (ongoing)" : "";
+            var cause = $"{cluster}{IncidentHeadline.SummarizeCause(incident)}{status}";
+            return new(DisplayFormat.FormatTimestamp(incident.Began), IncidentDuration.Format(incident), cause);
+        }
     }
 
     private static void AppendTextTable(StringBuilder text, MemberMetricsTable table, int width)
@@ -219,6 +266,8 @@ internal static class IncidentReportFormatter
         .Replace("](", "]\\(", StringComparison.Ordinal)
         .Replace("|", "\\|", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal);
+
+    private readonly record struct OverviewRow(string Began, string Duration, string Cause);
 
     private readonly record struct ReportRow(string Name, string Value, bool IsCommand = false);
 }

@@ -8,6 +8,8 @@ namespace EtcdProbeExporter.Reports;
 /// <summary>Defines the label, format and legend of the rows that the current and the incident tables have in common.</summary>
 internal static class MemberMetricsRows
 {
+    public const string StallLegend = "Stalls: a healthy disk rarely has one. The p99 of a busy member can hide them.";
+
     private const string CpuWaitLegend =
         "GC pause and /metrics response: a member that is far above the others is likely waiting for CPU or memory. "
         + "That also raises its disk latency and RTT, but not its CPU used.";
@@ -17,6 +19,12 @@ internal static class MemberMetricsRows
         var name = char.ToUpperInvariant(operation.Name[0]) + operation.Name[1..];
         return new($"{name} p99", [.. cells], $"{name} (disk): {FormatThreshold(operation.Threshold)}.");
     }
+
+    /// <summary>Creates the row of each member's longest WAL fsync. The cell is empty unless one took over a second.</summary>
+    public static MemberMetricsRow LongestStall(IEnumerable<TimeSpan?> lengths) => new(
+        "  longest stall",
+        [.. lengths.Select(length => length is null ? new TableCell("") : CreateLatencyCell(length, Severity.Warning))],
+        StallLegend);
 
     public static MemberMetricsRow PeerRoundTrip(IEnumerable<TableCell> cells, Thresholds thresholds) => new(
         "Peer RTT p99",

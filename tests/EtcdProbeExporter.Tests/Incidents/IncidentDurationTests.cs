@@ -38,6 +38,22 @@ public sealed class IncidentDurationTests
             .Mention(Phrases.OnAllEndpoints, expected);
     }
 
+    [Theory]
+    [InlineData(0, "Writes continued to succeed")]
+    [InlineData(1, "Writes through m1 failed for less than a second")]
+    public void Stall_seen_in_one_evaluation_is_an_outage_only_if_a_write_failed(int writesFailed, string expected)
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(TestClusters.HungLeader(), 20);
+        _recorder.Record(TestClusters.Healthy(), 11);
+        var endpoint = _recorder.LatestIncident.Cost.Endpoints[0] with { NotWritableSeconds = 0 };
+        var cost = new IncidentCost { WritesFailed = writesFailed, NotWritableSeconds = 0, Endpoints = [endpoint] };
+
+        var report = IncidentReportFormatter.FormatText([_recorder.LatestIncident with { Cost = cost }], TestClusters.Now, null, 1000);
+
+        report.Should().Contain(expected).And.NotContain("for 0 s");
+    }
+
     [Fact]
     public void Second_outage_of_an_incident_is_not_presented_as_the_continuation_of_the_first()
     {

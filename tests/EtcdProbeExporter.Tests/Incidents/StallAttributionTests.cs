@@ -52,6 +52,20 @@ public sealed class StallAttributionTests
         stalls.Apply(incident, later).Cause.Text.Contains("share storage", StringComparison.Ordinal).Should().Be(isShared);
     }
 
+    [Theory]
+    [InlineData(4.1, 3.9, "The disks of m1 and m2 stalled")]
+    [InlineData(14, 1.1, "The disk of m1 stalled")]
+    [InlineData(3.9, 3.9, "m3 ")]
+    public void Shorter_stall_is_named_with_a_similar_one_that_explains_the_outage(double first, double second, string expected)
+    {
+        var incident = WithDurations(_incident, outage: 5, duration: 5);
+        var state = CreateState(stalledMember: 2, secondsLater: 0, second);
+
+        var stalls = StallAttribution.None.Add(CreateState(stalledMember: 1, secondsLater: 0, first), incident).Add(state, incident);
+
+        stalls.Apply(incident, state).Sentence.Should().StartWith(expected);
+    }
+
     private static Incident RecordIncident()
     {
         var recorder = new TestIncidentRecorder();
@@ -64,11 +78,11 @@ public sealed class StallAttributionTests
     private static Incident WithDurations(Incident incident, int outage, int duration) =>
         incident with { Cost = new IncidentCost { NotWritableSeconds = outage }, DurationSeconds = duration };
 
-    /// <summary>Returns a healthy cluster in which one member has just completed an fsync of 14 seconds.</summary>
-    private static ClusterState CreateState(int stalledMember, int secondsLater)
+    /// <summary>Returns a healthy cluster in which one member has just completed a long fsync.</summary>
+    private static ClusterState CreateState(int stalledMember, int secondsLater, double length = 14)
     {
         var state = TestClusters.Healthy();
-        var metrics = new MemberMetricsSummary { LongestFsync = new LongFsync(Seconds(14), state.Probes.TakenAt) };
+        var metrics = new MemberMetricsSummary { LongestFsync = new LongFsync(Seconds(length), state.Probes.TakenAt) };
         var stalled = state.Endpoints[stalledMember - 1];
         return state with
         {

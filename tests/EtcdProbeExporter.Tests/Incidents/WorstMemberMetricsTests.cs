@@ -14,6 +14,18 @@ namespace EtcdProbeExporter.Tests.Incidents;
 public sealed class WorstMemberMetricsTests
 {
     [Fact]
+    public void Report_shows_the_longest_stall_although_the_p99_is_low()
+    {
+        var recorder = new TestIncidentRecorder();
+
+        recorder.Record(Stalled(m => m.WithStalls(3, count: 1)));
+        recorder.Record(Stalled(m => m.WithStalls(2, count: 1)));
+
+        IncidentReportFormatter.FormatMarkdown([recorder.LatestIncident], TestClusters.Now, null).Should()
+            .Contain("longest stall | 3.00 s ! |  |  |");
+    }
+
+    [Fact]
     public void Incident_keeps_the_highest_value_of_each_measurement()
     {
         var recorder = new TestIncidentRecorder();

@@ -37,7 +37,9 @@ public sealed class CurrentMetricsTableTests
         var diagnosis = WithNotice(Cluster((n, m) => m with { WalFsync = Disk(n switch { 1 => 0.002, 2 => 8, _ => 0.09 }) }));
 
         GetRows(diagnosis).Should().Contain("WAL fsync p99: 2.0 ms | 8.00 s !! | 90 ms !");
-        GetNotes(diagnosis).Should().ContainSingle().Which.Should().Mention("! WAL fsync", "warning", "25 ms", "critical", "!!", "500 ms");
+        GetNotes(diagnosis).Should().SatisfyRespectively(
+            p99 => p99.Should().Mention("! WAL fsync", "warning", "25 ms", "critical", "!!", "500 ms"),
+            stalls => stalls.Should().StartWith("! Stalls"));
     }
 
     [Theory]
@@ -47,6 +49,17 @@ public sealed class CurrentMetricsTableTests
     public void Latest_disk_latency_gets_a_row_if_it_differs_from_the_window(double window, double recent, string? expected) =>
         GetRows(WithNotice(Cluster((n, m) => n == 1 ? m with { WalFsync = Disk(window), RecentWalFsync = Disk(recent) } : m)))
             .SingleOrDefault(row => row.Contains("last few", StringComparison.Ordinal)).Should().Be(expected);
+
+    [Theory]
+    [InlineData(1, "1 !")]
+    [InlineData(3, "3 !!")]
+    public void Stalls_that_the_p99_hides_are_counted_for_each_member(int stalls, string expected) =>
+        GetRows(WithNotice(Cluster((n, m) => m.WithStalls(2, n == 2 ? stalls : 0)))).Should().StartWith(
+        [
+            "WAL fsync p99: 2.0 ms | 2.0 ms | 2.0 ms",
+            $"  stalls over 500 ms: 0 | {expected} | 0",
+            "  longest stall:  | 2.00 s ! | ",
+        ]);
 
     [Fact]
     public void No_completed_fsync_is_highlighted_only_on_a_stalled_member()

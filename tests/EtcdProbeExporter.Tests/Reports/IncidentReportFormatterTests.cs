@@ -30,6 +30,43 @@ public sealed class IncidentReportFormatterTests
     }
 
     [Fact]
+    public void Several_incidents_are_first_listed_with_one_line_each()
+    {
+        var first = CreateSlowDiskIncident(2, null, null);
+        var second = first with { Began = first.Began.AddMinutes(15), DurationSeconds = 180 };
+
+        IncidentReportFormatter.FormatText([second, first], TestClusters.Now, null, 80).Should().StartWith(
+            """
+            2 incidents:
+              2026-03-01 02:59:55 UTC  27 s   m1 had a slow disk
+              2026-03-01 03:14:55 UTC  3 min  m1 had a slow disk
+
+            prod:
+            """);
+        IncidentReportFormatter.FormatMarkdown([first, second with { Cluster = "events" }], TestClusters.Now, null).Should()
+            .Contain("| 2026-03-01 03:14:55 UTC | 3 min | events: m1 had a slow disk |\n\n## prod");
+    }
+
+    [Theory]
+    [InlineData(5.0, 4.8, 3.0, "m1, m2 and m3 had slow disks.")]
+    [InlineData(5.0, null, 5.0, "m1 and m3 had slow disks.")]
+    [InlineData(7.0, 1.1, null, "m1 had a slow disk.")]
+    [InlineData(null, null, null, "m1 had a slow disk.")]
+    public void Headline_names_every_disk_that_stalled_about_as_long(double? m1, double? m2, double? m3, string expected) =>
+        IncidentReportFormatter.FormatText([CreateSlowDiskIncident(m1, m2, m3)], TestClusters.Now, null, 1000).Should()
+            .StartWith($"prod: {expected}").And.Contain($"  cause       {expected}");
+
+    [Theory]
+    [InlineData(0, "Writes continued to succeed.")]
+    [InlineData(1, "Some probe writes failed.")]
+    public void Headline_of_a_slow_disk_without_an_outage_agrees_with_the_failed_writes(int writesFailed, string expected)
+    {
+        var cost = new IncidentCost { WritesFailed = writesFailed, NotWritableSeconds = 0 };
+
+        (CreateSlowDiskIncident(6) with { Cost = cost }).Sentence.Should().EndWith(expected);
+    }
+
+    [Fact]
     public void First_step_is_omitted_once_the_member_recovers()
     {
         var recorder = new TestIncidentRecorder();
@@ -113,5 +150,14 @@ public sealed class IncidentReportFormatterTests
     {
         IncidentReportFormatter.FormatText([], TestClusters.Now, null, 100).Should().Be("No incidents.\n");
         IncidentReportFormatter.FormatMarkdown([], TestClusters.Now, null).Should().EndWith("\nNone.\n");
+    }
+
+    private Incident CreateSlowDiskIncident(params double?[] longestFsyncs)
+    {
+        var incident = _recorder.LatestIncident;
+        var fault = incident.Cause with { Alert = "EtcdWalFsyncSlow", Cause = "slow_disk", State = "healthy", Stall = null };
+        var members = longestFsyncs.Select((seconds, i) =>
+            new WorstMemberMetrics { Endpoint = $"m{i + 1}:2379", Member = $"m{i + 1}", LongestWalFsyncSeconds = seconds });
+        return incident with { Faults = [fault], MemberMetrics = [.. members] };
     }
 }

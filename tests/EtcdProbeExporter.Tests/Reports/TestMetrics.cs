@@ -32,6 +32,17 @@ internal static class TestMetrics
 
     public static LatencyHistogram Disk(double seconds, int count = 20) => Fill(LatencyHistogram.EmptyDisk, seconds, count);
 
+    /// <summary>Returns the metrics of a busy member whose fsyncs are fast, except for the given stalls.</summary>
+    public static MemberMetricsSummary WithStalls(this MemberMetricsSummary metrics, double seconds, int count)
+    {
+        var fast = Disk(0.002, 6000);
+        return metrics with
+        {
+            WalFsync = Fill(fast, seconds, count) with { Sum = fast.Sum + (seconds * count) },
+            LongestFsync = count > 0 ? new LongFsync(TimeSpan.FromSeconds(seconds), metrics.SampledAt) : null,
+        };
+    }
+
     public static PeerRoundTrip Link(int peer, double seconds) => new((ulong)peer, Fill(LatencyHistogram.EmptyPeer, seconds, 2));
 
     /// <summary>Creates a cluster led by m1 whose members have calm metrics, changed by a function of the member number.</summary>
