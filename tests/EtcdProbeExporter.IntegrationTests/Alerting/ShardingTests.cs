@@ -24,7 +24,7 @@ public sealed class ShardingTests : IAsyncLifetime
     /// <summary>Panels that need TLS, etcd 3.6, peers or a new connection.</summary>
     private static readonly string[] MayBeEmpty =
     [
-        "Time until certificate expiry", "Database quota usage", "Peer round-trip time (p99)", "Peer traffic sent",
+        "Time until certificate expiry", "Database quota usage", "Peer round-trip time", "Peer traffic sent",
         "Connection setup latency (p99)",
     ];
 
