@@ -23,7 +23,7 @@ internal sealed class FindingDocument
     public string Level => _finding.Level.Label();
 
     [Description(
-        "True if this info finding describes a condition that fires its alert if it lasts. It does not make the cluster unhealthy.")]
+        "True if this info finding describes a condition that can fire its alert if it lasts. It does not make the cluster unhealthy.")]
     public bool AlertsIfLasting => _finding.AlertsIfLasting;
 
     [Description("True if this info finding is a notice, which the status page and check show instead of reporting no problems.")]

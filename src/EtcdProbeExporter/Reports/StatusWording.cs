@@ -20,9 +20,12 @@ internal static class StatusWording
     public static Finding? FindNotice(Diagnosis diagnosis) =>
         diagnosis.IsHealthy ? diagnosis.Findings.FirstOrDefault(f => f.IsNotice) : null;
 
-    /// <summary>Returns what takes the place of the first step if a cluster has only notices.</summary>
+    /// <summary>
+    /// Returns what takes the place of the first step if a cluster has only notices. It promises no alert, because the exporter does not
+    /// know which rules are loaded, and their ranges are longer than its own window.
+    /// </summary>
     public static string GetNoticeSentence(Diagnosis diagnosis) =>
-        FindNotice(diagnosis)?.NoticeAdvice ?? "No action is required yet, but an alert will fire if this lasts.";
+        FindNotice(diagnosis)?.NoticeAdvice ?? "No action is required yet. Check again in a few minutes.";
 
     /// <summary>
     /// Returns the headline of the ongoing incident, or else the finding that the first step addresses. Null if there is no problem.

@@ -20,7 +20,7 @@ public sealed class NoticeTests
     public void Check_leads_with_the_note_and_never_says_healthy() =>
         StatusTextFormatter.Format(AllDegraded, useColor: false).Should()
             .StartWith("prod: the disks are slow.\n  writable, leader m1")
-            .And.ContainAll("an alert will fire if this lasts", "notice    the disks are slow", "m1:2379   m1    degraded")
+            .And.ContainAll("Check again in a few minutes", "notice    the disks are slow", "m1:2379   m1    degraded")
             .And.NotContainAny("healthy", "No problems");
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class NoticeTests
         Render(AllDegraded).Should()
             .ContainAll(
                 "<title>NOTICE: prod", "prod <span class=\"badge notice\">notice<", "<p class=\"sentence\">the disks are slow<",
-                "an alert will fire if this lasts", "<span class=\"badge warning\">degraded<", "m1: degraded now")
+                "Check again in a few minutes", "<span class=\"badge warning\">degraded<", "m1: degraded now")
             .And.NotContainAny("healthy", "No problems", "badge ok");
 
     [Fact]

@@ -12,9 +12,6 @@ internal static class DiskStallFindings
 {
     private const int MinStallsSinceStart = 3;
 
-    /// <summary>Stalls that came this often over the whole life of a process have likely not ended.</summary>
-    private static readonly TimeSpan RecurringStallInterval = TimeSpan.FromMinutes(5);
-
     /// <param name="members">The members whose metrics are known.</param>
     public static IEnumerable<Finding> Evaluate(List<EndpointHealth> members, ClusterState state, Thresholds thresholds)
     {
@@ -59,7 +56,10 @@ internal static class DiskStallFindings
         return Finding.CreatePendingNote(alert, null, text);
     }
 
-    /// <summary>A check lasts a few seconds, and usually falls between two stalls. It has only etcd's totals to show them.</summary>
+    /// <summary>
+    /// A check lasts a few seconds, and usually falls between two stalls. It has only etcd's totals to show them. Those stay high after a
+    /// repair, so they are not a current problem.
+    /// </summary>
     private static Finding? CheckSinceStart(DiskOperation fsync, List<EndpointHealth> members, ClusterState state)
     {
         var stalled = members.FindAll(member => member.Probes.Metrics is { Uptime: not null } metrics
@@ -71,12 +71,10 @@ internal static class DiskStallFindings
         }
 
         var counts = FormatCounts(stalled, state, Measure);
-        var text = $"{fsync.Name} has taken over {FormatLatency(fsync.StallLength)} since etcd started: {counts}";
-        var areFrequent = stalled.Select(member => Measure(member.Probes.Metrics!)).Any(s => s.Period < s.Count * RecurringStallInterval);
+        var text = $"in the past, {fsync.Name} took over {FormatLatency(fsync.StallLength)} ({counts}, since etcd started)";
         return Finding.CreateNote(AlertCatalog.WalFsyncSlowTicket, null, text) with
         {
             Evidence = "if a count is higher in the next check, that disk still stalls",
-            AlertsIfLasting = areFrequent,
         };
 
         (long Count, TimeSpan Period) Measure(MemberMetricsSummary metrics) =>

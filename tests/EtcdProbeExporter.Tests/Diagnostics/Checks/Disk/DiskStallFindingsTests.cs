@@ -13,7 +13,7 @@ public sealed class DiskStallFindingsTests
     [InlineData(2.5, 3, "WAL fsync recently took over 500 ms: 3 times in *on m1")]
     [InlineData(15, 1, "*stalled for over 8 s on m1")]
     public void Stalls_that_the_p99_misses_are_noted(double length, int count, string note) =>
-        GetNotes(LastMinute(length, count)).Should().ContainSingle().Which.Should().Match(note);
+        GetNotes(LastMinute(length, count)).Should().ContainSingle().Which.Summary.Should().Match(note);
 
     [Theory]
     [InlineData(3, 1)]
@@ -40,13 +40,25 @@ public sealed class DiskStallFindingsTests
         GetNotes(metrics, isCheck: isCheck).Should().HaveCount(isNoted ? 1 : 0);
     }
 
+    [Fact]
+    public void Check_after_a_repair_mentions_earlier_stalls_only_as_the_past()
+    {
+        var badHour = TestMemberMetrics.Disk((0.003, 20_000), (2.5, 120));
+        var metrics = LastMinute(length: 2.5, count: 0) with { TotalWalFsync = badHour, Uptime = Seconds(3700) };
+
+        var note = GetNotes(metrics, isCheck: true).Should().ContainSingle().Which;
+
+        note.IsNotice.Should().BeFalse();
+        note.Summary.Should().Match("in the past, *120 times*");
+    }
+
     private static MemberMetricsSummary LastMinute(double length, int count) =>
         new() { Window = Seconds(60), WalFsync = TestMemberMetrics.Disk((0.003, 2000), (length, count)) };
 
-    private static List<string> GetNotes(MemberMetricsSummary metrics, Thresholds? thresholds = null, bool isCheck = false)
+    private static List<Finding> GetNotes(MemberMetricsSummary metrics, Thresholds? thresholds = null, bool isCheck = false)
     {
         var state = TestClusters.Healthy() with { IsSingleCheck = isCheck };
         var member = state.Endpoints[0] with { Probes = state.Endpoints[0].Probes with { Metrics = metrics } };
-        return [.. DiskStallFindings.Evaluate([member], state, thresholds ?? Thresholds.Default).Select(note => note.Summary)];
+        return [.. DiskStallFindings.Evaluate([member], state, thresholds ?? Thresholds.Default)];
     }
 }
