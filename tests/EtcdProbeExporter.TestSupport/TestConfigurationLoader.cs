@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.TestSupport;
 

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Parsing;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Web;
 

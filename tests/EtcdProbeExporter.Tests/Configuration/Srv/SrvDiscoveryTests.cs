@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Configuration.Srv;
-using EtcdProbeExporter.Parsing;
 
 namespace EtcdProbeExporter.Tests.Configuration.Srv;
 
