@@ -21,7 +21,7 @@ public sealed class MissingPlaceholderTests
     private static readonly string[] Keywords = ["and", "or", "unless", "offset", "bool", "group_left", "group_right"];
 
     /// <summary>Every job has these metrics, so the rules restrict them by a join with a metric that has a selector.</summary>
-    private static readonly string[] JoinedMetrics = ["up", "process_open_fds", "process_max_fds"];
+    private static readonly string[] JoinedMetrics = ["ALERTS", "up", "process_open_fds", "process_max_fds"];
 
     [Fact]
     public void Every_metric_grouping_and_short_range_in_an_expression_has_its_placeholder() =>

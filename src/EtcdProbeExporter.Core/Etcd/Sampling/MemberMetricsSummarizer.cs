@@ -113,8 +113,8 @@ internal static class MemberMetricsSummarizer
         earlier is null ? null : later?.Since(earlier);
 
     /// <summary>
-    /// Returns the round-trip time without connection setup: the faster of each pair of observations. The faster half of the whole window
-    /// would hide a delay that has just begun.
+    /// Returns the round-trip time without connection setup. It is excluded from each record separately, because the faster half of the
+    /// whole window would hide a delay that has just begun.
     /// </summary>
     private static PeerRoundTrip GetRoundTrip(ImmutableArray<MemberMetricsSample> samples, PeerRoundTrip peer)
     {
@@ -124,7 +124,7 @@ internal static class MemberMetricsSummarizer
         {
             if (total.Count - counted.Count >= PeerRoundTrip.ObservationsPerRecord && total.Since(counted) is { } added)
             {
-                inWindow = inWindow.Add(added.GetFasterHalf());
+                inWindow = inWindow.Add(PeerRoundTrip.ExcludeSetup(added));
                 counted = total;
             }
         }

@@ -137,6 +137,7 @@ public sealed class MemberMetricsHistoryTests
     [InlineData(0.07, 0.23)]
     [InlineData(0.2, 0.62)]
     [InlineData(0.2, 0.2)]
+    [InlineData(0.0012, 0.02)]
     public void Round_trip_time_excludes_connection_setup(double roundTrip, double withSetup)
     {
         var first = Sample(0) with { PeerRoundTrips = [new(2, Peer((roundTrip, 4), (withSetup, 4)), true)] };

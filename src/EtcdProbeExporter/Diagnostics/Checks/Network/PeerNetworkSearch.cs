@@ -16,6 +16,9 @@ internal static class PeerNetworkSearch
     /// <summary>Applies that take less of a member's time than this delay too few probes to matter.</summary>
     private const double MinStalledApplyShare = 0.05;
 
+    /// <summary>Links with one fault can differ by this factor, because a sample with lost packets includes connection setup.</summary>
+    private const int MaxSpread = PeerLink.OutlierFactor * PeerRoundTrip.RoundTripsWithSetup;
+
     public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Investigate)
     {
         RequiredEvidence = "The peer round-trip time has grown, or only this follower's linearizable reads are slow.",
@@ -82,7 +85,7 @@ internal static class PeerNetworkSearch
         var links = PeerLink.FindAll(window.State);
         return links.FindAll(link => link.RoundTrip >= LatencyLimits.DegradedPeerLink
             && link.RoundTrip >= PeerLink.OutlierFactor * GetUsual(link, window)
-            && 2 * PeerLink.OutlierFactor * link.RoundTrip >= links[0].RoundTrip);
+            && MaxSpread * link.RoundTrip >= links[0].RoundTrip);
     }
 
     public static IEnumerable<Finding> CheckPeerNetwork(List<EndpointHealth> members, ClusterState state, Thresholds thresholds)
