@@ -18,6 +18,8 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
 
     public static IReadOnlyDictionary<string, double> DefaultThresholds { get; } = Default.GetThresholds();
 
+    public bool HasOverrides => overrides.Count > 0;
+
     /// <summary>Returns the unparsed override or default.</summary>
     public string GetText(RuleSetting setting) => overrides.GetValueOrDefault(setting.Key, setting.Default);
 

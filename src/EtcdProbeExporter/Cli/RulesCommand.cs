@@ -7,6 +7,8 @@ namespace EtcdProbeExporter.Cli;
 /// <summary>The <c>rules</c> subcommand, which prints the Prometheus rules or writes them and the related files to a directory.</summary>
 internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile, Values)
 {
+    private const string MinimalRulesNote = "minimal.yml ignores all settings except keep_firing_for=0s; if you load it, edit a copy\n";
+
     private static readonly CommandFlag<string?> Output = new(
         "--output -o", ValueParsers.Text("directory"), "write all files to this directory instead of printing the rules");
 
@@ -66,7 +68,8 @@ internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile,
             return context.ReportErrors();
         }
 
-        return context.WriteResult($"wrote {files.Count} files to {directory.Text}\n{FormatUrlHint(ruleValues)}");
+        var minimalNote = ruleValues.HasOverrides ? MinimalRulesNote : "";
+        return context.WriteResult($"wrote {files.Count} files to {directory.Text}\n{minimalNote}{FormatUrlHint(ruleValues)}");
     }
 
     private static IEnumerable<string> GetDescriptionWords(RuleSetting setting) => setting.Help.Split(' ')

@@ -92,6 +92,26 @@ public sealed class RuleValuesTests
         }
     }
 
+    [Theory]
+    [InlineData("rules", false)]
+    [InlineData("rules --set EtcdWalFsyncSlow.page=1s", true)]
+    [InlineData("rules --profile slow-disk", true)]
+    public async Task Output_says_that_the_minimal_rules_ignore_changed_settings(string command, bool hasNote)
+    {
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-rules-");
+        try
+        {
+            var cli = await CliRun.RunAsync($"{command} --output {directory.FullName}");
+
+            cli.ExitCode.Should().Be(0);
+            cli.Output.Contains("minimal.yml ignores", StringComparison.Ordinal).Should().Be(hasNote);
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
+
     [Fact]
     public async Task Disabled_rule_is_omitted()
     {
