@@ -2,7 +2,11 @@
 #   docker compose -f deploy/compose/compose.yaml up --build
 # Status page http://localhost:10379/, Prometheus http://localhost:9090/, Alertmanager http://localhost:9093/, Grafana http://localhost:3000/
 # The ports are published only on loopback, because they have no authentication, and Grafana has its default password.
-# To simulate a hung member:  docker pause compose-etcd0-1   (resume with docker unpause)
+# In this directory:
+#   docker compose pause etcd0           freezes a member (resume with unpause)
+#   docker compose stop etcd0 etcd1      loses the quorum, which pages within about a minute (resume with start)
+#   docker compose logs -f receiver      shows the pages and tickets
+#   docker compose down --volumes        removes the stack and its data
 x-etcd: &etcd
   image: gcr.io/etcd-development/etcd:v3.6.16
   environment: &etcd-environment
@@ -11,7 +15,7 @@ x-etcd: &etcd
     ETCD_INITIAL_CLUSTER: etcd0=http://etcd0:2380,etcd1=http://etcd1:2380,etcd2=http://etcd2:2380
     ETCD_INITIAL_CLUSTER_STATE: new
     ETCD_DATA_DIR: /etcd-data
-  tmpfs: [/etcd-data] # data is discarded when the container stops
+  volumes: [/etcd-data] # a member cannot rejoin after a restart without its data
 
 services:
   etcd0:
@@ -35,15 +39,24 @@ services:
 
   prometheus:
     image: quay.io/prometheus/prometheus:v3.13.4
+    command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, "--web.external-url=http://localhost:9090"]
     volumes:
-      - ../prometheus:/etc/prometheus:ro
+      - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ../../rules:/rules:ro # prometheus.yml refers to this directory as ../../rules
     ports: ["127.0.0.1:9090:9090"]
 
   alertmanager:
     image: quay.io/prometheus/alertmanager:v0.34.1
+    command: [--config.file=/etc/alertmanager/alertmanager.yml, --storage.path=/alertmanager, "--web.external-url=http://localhost:9093"]
     volumes: ["../../rules:/etc/alertmanager:ro"] # alertmanager.yml and its notification template
     ports: ["127.0.0.1:9093:9093"]
+
+  receiver:
+    image: python:3.13-alpine
+    command: [python3, /receiver.py, "9099"]
+    init: true # forwards SIGTERM, which Python ignores as PID 1
+    network_mode: service:alertmanager # the example's webhooks point to 127.0.0.1:9099
+    volumes: ["./receiver.py:/receiver.py:ro"]
 
   grafana:
     image: grafana/grafana:12.4.15

@@ -87,10 +87,10 @@ public sealed class DeployTests
     public void Compose_file_mounts_only_existing_paths()
     {
         var directory = Path.Combine(DeployDirectory, "compose");
-        var mounts = Regex.Matches(File.ReadAllText(Path.Combine(directory, "compose.yaml")), @"(\.\./[\w./-]+):/")
+        var mounts = Regex.Matches(File.ReadAllText(Path.Combine(directory, "compose.yaml")), @"(\.\.?/[\w./-]+):/")
             .Select(m => Path.GetFullPath(m.Groups[1].Value, directory)).ToList();
 
-        mounts.Should().HaveCount(5).And.OnlyContain(m => File.Exists(m) || Directory.Exists(m));
+        mounts.Should().HaveCount(6).And.OnlyContain(m => File.Exists(m) || Directory.Exists(m));
     }
 
     [Fact]
@@ -100,6 +100,34 @@ public sealed class DeployTests
 
         lines.Where(line => line.Contains("ports:", StringComparison.Ordinal))
             .Should().HaveCount(4).And.OnlyContain(line => Regex.IsMatch(line, @"\[""127\.0\.0\.1:\d+:\d+""\]$"));
+    }
+
+    [Fact]
+    public void Compose_alerts_link_to_the_published_port_of_the_exporter()
+    {
+        var compose = File.ReadAllText(Path.Combine(DeployDirectory, "compose/compose.yaml"));
+        var port = Regex.Match(compose, @"127\.0\.0\.1:(\d+):10379").Groups[1].Value;
+
+        File.ReadAllText(Path.Combine(DeployDirectory, "compose/prometheus.yml")).Should().Contain($"instance: \"localhost:{port}\"");
+    }
+
+    [Fact]
+    public void Compose_receiver_listens_where_Alertmanager_sends_its_webhooks()
+    {
+        var receiver = Load(Path.Combine(DeployDirectory, "compose/compose.yaml")).Documents[0].RootNode["services"]["receiver"];
+        var webhooks = File.ReadLines(Path.Combine(Repository.Root, "rules/alertmanager.yml"))
+            .Where(line => line.Contains("webhook_configs:", StringComparison.Ordinal));
+
+        receiver["network_mode"].ToString().Should().Be("service:alertmanager");
+        webhooks.Should().NotBeEmpty().And.AllSatisfy(line => line.Should().Contain($"http://127.0.0.1:{receiver["command"][2]}/"));
+    }
+
+    [Fact]
+    public void Compose_members_keep_their_data_in_a_volume()
+    {
+        var member = Load(Path.Combine(DeployDirectory, "compose/compose.yaml")).Documents[0].RootNode["x-etcd"];
+
+        member["volumes"][0].ToString().Should().Be(member["environment"]["ETCD_DATA_DIR"].ToString());
     }
 
     [Fact]
