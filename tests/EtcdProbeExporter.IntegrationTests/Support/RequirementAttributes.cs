@@ -46,7 +46,7 @@ public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
 {
     public ReleasedChartFactAttribute(string revision)
         : base("git") => Skip ??= ExceptInCi(
-        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", GetTree(revision)) ? null : "needs the full Git history");
+        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", GetTree(revision)) ? null : "needs the original history");
 
     /// <summary>Returns the name of the Git tree that holds the chart of a revision.</summary>
     public static string GetTree(string revision) => $"{revision}:deploy/helm/etcd-probe-exporter";
@@ -57,7 +57,7 @@ public sealed class ReleasedRulesTheoryAttribute : ToolTheoryAttribute
 {
     public ReleasedRulesTheoryAttribute(string revision)
         : base(Tools.NewestPromtool, "git") => Skip ??= ToolFactAttribute.ExceptInCi(
-        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", $"{revision}:rules") ? null : "needs the full Git history");
+        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", $"{revision}:rules") ? null : "needs the original history");
 }
 
 /// <summary>A measurement on a kubeadm cluster that takes minutes and runs only with <c>MEASURE=1</c>.</summary>
