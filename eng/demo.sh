@@ -83,8 +83,10 @@ cat <<T
   etcd          $endpoints
   logs          $data/*.log
 
-  Watch the put and get latency of each endpoint and of the cluster:
-    curl -s $exporter_url/metrics | grep -E 'duration_seconds_(count|sum).*(put|get)"'
+  Show the put latency, the leader, term changes and split brain:
+    curl -s $exporter_url/metrics | grep -E \\
+      -e '^etcd_probe_duration_seconds_(sum|count).*"put"' \\
+      -e '^etcd_probe_cluster_(writable|leader_info|raft_term|term_changes|split_brain)'
 
   Each line below has the state and the mean put latency of the members, and then of the cluster.
 

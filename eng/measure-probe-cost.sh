@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how much three exporters delay the clients of a member with a slow disk. docs/performance.md has the results, and links to the method.
+# Measures how much three exporters delay the clients of a member with a slow disk. docs/performance.md has the method and the results.
 #   ./eng/measure-probe-cost.sh BINARY [FLAG...]     compares no exporter, the defaults and each FLAG
 # It needs curl and strace, and takes about six minutes.
 set -euo pipefail

@@ -1,5 +1,5 @@
 using System.Text;
-using EtcdProbeExporter.Diagnostics.Model;
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
@@ -9,28 +9,42 @@ namespace EtcdProbeExporter.Generator;
 /// <summary>Generates docs/metrics.md from the metric definitions.</summary>
 internal static class MetricReference
 {
+    /// <summary>The sections, in order. A metric belongs to the first one whose pattern matches a part of its name.</summary>
+    private static readonly Subject[] Subjects =
+    [
+        new("Latency", "probe_(cluster_)?(duration|put_excess|in_flight)|watch_delivery|watch_delay|connect_duration"),
+        new("Leader", "_leader(_info|_since|_changes|less|$)"),
+        new("Term changes", "raft_term|term_changes|term_spread"),
+        new("Split brain", "split_brain|leaders_claimed|leader_views|cluster_ids|member_list_views"),
+        new("Probe results", "probe_(cluster_|target_)?(attempts|failures|skipped|success|last_success|writable|puts_paused)"),
+        new("Quorum and membership", "cluster_member|quorum|failure_tolerance|is_learner|member_info"),
+        new("Replication and consistency", "_revision|_index|rollbacks|consistency"),
+        new("Diagnosis and incidents", "cause_info|diagnosis|incident|misconfigured"),
+        new("Endpoint state", "probe_endpoint_"),
+        new("Database", "member_(db|storage|downgrade|alarm)"),
+        new("Certificates", "_tls_|certificate"),
+        new("Backups", "probe_backup_"),
+        new("Disk probe", "probe_disk_"),
+        new("The exporter", "probe_exporter_|^process_|^dotnet_"),
+    ];
+
     public static string Generate()
     {
         var text = new StringBuilder("""
             # Metrics
 
-            ## Where to start
+            This page is generated from the source code, and each description is the metric's HELP text. Start with these metrics, for which
+            there are [example queries](prometheus.md#queries):
 
-            | Question | Metrics |
+            | Question | Metric |
             |---|---|
-            | Does this endpoint accept writes? | `etcd_probe_success{operation="put"}`, `etcd_probe_duration_seconds`, `etcd_probe_failures_total{reason}` |
-            | Is a request hanging right now? | `etcd_probe_in_flight_seconds`, which rises before the probe times out |
-            | Do watches deliver events? | `etcd_probe_watch_delivery_seconds`, `etcd_probe_failures_total{operation="watch"}` |
-            | Does the cluster accept writes? | `etcd_probe_cluster_writable`, `etcd_probe_cluster_success` |
-            | What state is this endpoint in? | `etcd_probe_endpoint_state{state}` (see [states.md](states.md)) |
-            | Where is a member stalled? | `etcd_probe_endpoint_stall_info{where}`. To alert on stalls, use [`etcd_probe_endpoint_write_stall_seconds`](states.md#which-metric-to-alert-on). |
-            | Which member is the leader, and is leadership stable? | `etcd_probe_cluster_leader_info`, `etcd_probe_cluster_raft_term`, `etcd_probe_cluster_leader_changes_total`, `etcd_probe_cluster_leaderless_seconds_total` |
-            | Do all endpoints belong to one cluster with one leader? | `etcd_probe_cluster_split_brain{state}`, `etcd_probe_cluster_cluster_ids`, `etcd_probe_cluster_member_mismatch{kind}` |
-            | How many more members can fail? | `etcd_probe_cluster_failure_tolerance`. At 0, the next failure stops writes. A negative value means that quorum is lost. |
-            | Did etcd violate a consistency guarantee? | `etcd_probe_consistency_violations_total{kind}` |
-            | Did the cluster lose its data? | `etcd_probe_cluster_rollbacks_total` |
-            | Is etcd slow, or is its disk slow? | `etcd_probe_disk_sync_duration_seconds`, `etcd_probe_disk_in_flight_seconds`. Both require `disk.path` (see [operating.md](operating.md)). |
-            | Is the exporter itself overloaded? | `etcd_probe_exporter_scheduler_lag_seconds`, `dotnet_gc_pause_seconds_total`, `etcd_probe_skipped_total` |
+            | How long do puts and gets take? | [`etcd_probe_duration_seconds`](#latency) |
+            | Which member is the leader? | [`etcd_probe_cluster_leader_info`](#leader) |
+            | How often does the term change? | [`etcd_probe_cluster_term_changes_total`](#term-changes) |
+            | Is there a split brain? | [`etcd_probe_cluster_split_brain`](#split-brain) |
+
+            To see whether etcd works now, use [`etcd_probe_cluster_writable`](#probe-results), [`etcd_probe_endpoint_state`](#endpoint-state)
+            and [`etcd_probe_cluster_failure_tolerance`](#quorum-and-membership).
 
             ## How probes are measured
 
@@ -57,22 +71,35 @@ internal static class MetricReference
             - **Labels.** Every series of a cluster has the `etcd_cluster` label. Member and cluster IDs appear only as label values, in
               lowercase hexadecimal.
 
-            ## Metric reference
-
-            This table is generated from the source code. Each description is the metric's HELP text.
-
-            | Metric | Type | Labels | Description |
-            |---|---|---|---|
-
             """);
-        foreach (var metric in MetricsCollector.GetDefinitions(FeatureMetrics.Definitions))
+        var metrics = MetricsCollector.GetDefinitions(FeatureMetrics.Definitions).ToLookup(FindSubject);
+        foreach (var subject in Subjects)
         {
-            var labels = string.Join(' ', metric.Labels.Select(l => $"`{l}`"));
-            text.Append(
-                $"| `{metric.Name}` | {GetTypeName(metric)} | {labels} | {metric.Help.Replace("|", "\\|", StringComparison.Ordinal)} |\n");
+            text.Append(FormatSubject(subject, metrics[subject]));
         }
 
         return text.Append(FormatSignals()).ToString();
+    }
+
+    private static Subject FindSubject(MetricDefinition metric) =>
+        Array.Find(Subjects, subject => Regex.IsMatch(metric.Name, subject.Pattern))
+        ?? throw new InvalidOperationException($"{metric.Name} matches no subject in {nameof(MetricReference)}");
+
+    private static string FormatSubject(Subject subject, IEnumerable<MetricDefinition> metrics) => $"""
+
+        ## {subject.Heading}
+
+        | Metric | Type | Labels | Description |
+        |---|---|---|---|
+        {string.Join('\n', metrics.Select(FormatMetric))}
+
+        """;
+
+    private static string FormatMetric(MetricDefinition metric)
+    {
+        var labels = string.Join(' ', metric.Labels.Select(label => $"`{label}`"));
+        var description = metric.Help.Replace("|", "\\|", StringComparison.Ordinal);
+        return $"| `{metric.Name}` | {GetTypeName(metric)} | {labels} | {description} |";
     }
 
     private static string FormatSignals() => $"""
@@ -80,29 +107,22 @@ internal static class MetricReference
         ## Signals
 
         [What changed](operating.md#what-changed) compares these series of each member's own metrics.
-        The exporter does not export them. A signal moves if it changes by the factor, and
-        values below the floor count as equal. A fall is reported only where the table says so. etcd 3.4 has no apply durations, and
-        range durations are new in 3.6.
+        The exporter does not export them. etcd 3.4 has no apply durations, and range durations are new in 3.6.
 
-        | Signal | Series | Floor | Factor |
-        |---|---|---:|---|
+        | Signal | Series |
+        |---|---|
         {string.Join('\n', Signals.All.Select(FormatSignal))}
 
         """;
 
-    /// <summary>The status page rounds a number to one decimal, which would misstate a floor of 0.25.</summary>
-    private static string FormatFloor(Signal signal) => signal is { Unit: SignalUnit.Number, Kind: not SignalKind.Rate }
-        ? FormattableString.Invariant($"{signal.Floor}")
-        : DisplayFormat.FormatSignal(signal, signal.Floor);
-
     private static string FormatSignal(Signal signal)
     {
         var series = signal.Series.Contains('{', StringComparison.Ordinal) ? signal.Series + "}" : signal.Series;
-        var factor = FormattableString.Invariant($"{signal.MinFactor}{(signal.CheckIfLower is null ? "" : ", up or down")}");
-        return $"| {signal.Name} | `{series}` | "
-            + (signal.Kind == SignalKind.Identity ? "| any change |" : $"{FormatFloor(signal)} | {factor} |");
+        return $"| {signal.Name} | `{series}` |";
     }
 
     private static string GetTypeName(MetricDefinition metric) =>
         (metric.Type == MetricType.Total ? MetricType.Counter : metric.Type).ToString().ToLowerInvariant();
+
+    private sealed record Subject(string Heading, string Pattern);
 }

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests;
 
-/// <summary>Checks that the documentation has no broken links and no unreachable pages.</summary>
+/// <summary>Checks the links and the structure of the documentation.</summary>
 public sealed class DocumentationTests
 {
     private static readonly string Readme = Path.Combine(Repository.Root, "README.md");
@@ -36,6 +36,26 @@ public sealed class DocumentationTests
 
         Pages.Keys.Except(found).Should().BeEmpty();
     }
+
+    [Fact]
+    public void Index_links_to_every_page_of_the_manual()
+    {
+        var directory = Path.Combine(Repository.Root, "docs");
+        var index = Path.Combine(directory, "README.md");
+
+        GetLinks(index).Select(link => link.File).Should().Contain(Directory.GetFiles(directory, "*.md").Except([index]));
+    }
+
+    [Fact]
+    public void Every_changelog_entry_begins_with_its_upgrade_steps() =>
+        Pages[Path.Combine(Repository.Root, "CHANGELOG.md")].Split("\n## ").Skip(1)
+            .Should().NotBeEmpty().And.AllSatisfy(entry => entry.Should().MatchRegex(@"^.+\n\n\*\*Upgrade steps\*\*"));
+
+    /// <summary>The integration tests run the installation page's configuration on a real Prometheus.</summary>
+    [Fact]
+    public void Scrape_jobs_in_the_README_are_those_of_the_installation_page() =>
+        Manual.ReadBlock("docs/install.md", "scrape_configs:").Should()
+            .ContainAll(Manual.ReadBlock("README.md", "scrape_configs:").Split('\n'));
 
     private static IEnumerable<Link> GetLinks(string page) => Regex.Matches(Pages[page], @"\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)")
         .Select(m => new Link(

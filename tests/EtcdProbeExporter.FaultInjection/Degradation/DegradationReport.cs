@@ -25,6 +25,7 @@ internal static class DegradationReport
             Invariant($"**The cause and member were right in {right} of {trials.Count} trials ({100.0 * right / trials.Count:0}%)** ")
                 + $"{AccuracyReport.FormatScope(trials.Select(t => t.Revision), trials.Select(t => t.Release))}.",
             Invariant($"**{routine.Count(t => !t.Score!.IsRight)} of {routine.Count} trials of routine operations raised a false alarm.**"),
+            "",
             Invariant($"Trials with a step before the onset: {results.Count(r => r.Score?.HadEarlyStep == true)}. ")
                 + Invariant($"Inconclusive trials, which are not counted: {results.Count(r => r.Score is null)}."),
             "",

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
 using EtcdProbeExporter.Harness.Etcd;
@@ -7,7 +6,7 @@ using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
 
-/// <summary>Follows the README on a Prometheus server that already scrapes etcd.</summary>
+/// <summary>Follows the manual on a Prometheus server that already scrapes etcd.</summary>
 public sealed class ExistingScrapeJobTests : IDisposable
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
@@ -21,15 +20,14 @@ public sealed class ExistingScrapeJobTests : IDisposable
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "9s");
-        var section = (await File.ReadAllTextAsync(Path.Combine(Repository.Root, "README.md"))).Split("## Connect Prometheus")[1];
-        var readme = Regex.Match(section, "```yaml\n(.*?)```", RegexOptions.Singleline).Groups[1].Value
-            .Split("  - job_name: kv-members")[0] // The README says to omit this job.
+        var documented = Manual.ReadBlock("docs/install.md", "scrape_configs:")
+            .Split("  - job_name: kv-members")[0] // The manual says to omit this job.
             .Replace("\"localhost:9093\"", "", StringComparison.Ordinal) // The test must not page through this machine's Alertmanager.
             .Replace("exporter:10379", $"127.0.0.1:{exporter.Port}", StringComparison.Ordinal)
             .Replace("15s", "1s", StringComparison.Ordinal)
             .Replace("etcd/*.rules.yml", $"'{AcceleratedRules.Write(_rules.FullName)}'", StringComparison.Ordinal);
         await using var prometheus = await PrometheusProcess.StartAsync($$"""
-            {{readme}}
+            {{documented}}
               - job_name: etcd
                 static_configs: [{ targets: ['{{string.Join("', '", etcd.Members.Select(m => m.Endpoint))}}'] }]
             """);
@@ -38,12 +36,10 @@ public sealed class ExistingScrapeJobTests : IDisposable
             members => members.Count >= 3,
             WaitTimeout,
             "Prometheus scrapes the members and the exporter");
-        var manual = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/prometheus.md"));
-        await Condition.EventuallyAsync(
-            () => prometheus.QueryAsync(Regex.Match(manual, "```promql\n(.+)").Groups[1].Value + " > 0"),
-            latencies => latencies.Count == 3,
-            WaitTimeout,
-            "the manual's query gives the p99 of each endpoint");
+        await AssertQueryAsync(prometheus, "duration_seconds_bucket{", "> 0", series: 3);
+        await AssertQueryAsync(prometheus, "leader_info", "== 1", series: 1);
+        await AssertQueryAsync(prometheus, "term_changes", ">= 0", series: 1);
+        await AssertQueryAsync(prometheus, "split_brain", "== 1", series: 1);
 
         var slow = await etcd.GetFollowerAsync();
         await using var delay = await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600));
@@ -61,5 +57,12 @@ public sealed class ExistingScrapeJobTests : IDisposable
 
         (await prometheus.QueryAsync("last_over_time(etcd_server_has_leader[5m])")).Should().HaveCount(3);
         (await prometheus.QueryAsync("last_over_time(ALERTS{alertname='EtcdProbeWatchdog'}[5m])")).Should().NotBeEmpty();
+    }
+
+    private static async Task AssertQueryAsync(PrometheusProcess prometheus, string metric, string comparison, int series)
+    {
+        var query = $"({Manual.ReadBlock("docs/prometheus.md", metric)}) {comparison}";
+        await Condition.EventuallyAsync(
+            () => prometheus.QueryAsync(query), values => values.Count == series, WaitTimeout, $"{query} returns {series} series");
     }
 }

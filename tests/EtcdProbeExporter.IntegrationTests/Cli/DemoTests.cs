@@ -24,6 +24,8 @@ public sealed class DemoTests : IDisposable
         await WaitForOutputAsync(demo, "is still active");
         var page = Regex.Match(demo.Output, @"status page +(\S+)").Groups[1].Value;
 
+        var curl = Manual.ReadBlock("README.md", "curl ").Replace("http://127.0.0.1:10379/", page, StringComparison.Ordinal);
+        demo.Output.Should().ContainAll(curl.Split('\n'));
         (await PlainHttp.TryGetAsync(page)).Should().Contain("<title>PROBLEM");
         await demo.SignalAsync(signal);
 

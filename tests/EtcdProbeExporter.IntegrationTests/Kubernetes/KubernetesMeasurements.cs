@@ -10,7 +10,7 @@ using Xunit.Abstractions;
 namespace EtcdProbeExporter.IntegrationTests.Kubernetes;
 
 /// <summary>
-/// Produces the figures in docs/safety.md. To run:
+/// Produces the figures in docs/performance.md. To run:
 /// <c>MEASURE=1 dotnet test tests/EtcdProbeExporter.IntegrationTests --filter Run=manual --logger "console;verbosity=detailed"</c>
 /// </summary>
 [Collection(ExclusiveTests.Name)]

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Configuration.Settings;
 
 namespace EtcdProbeExporter.Tests.Configuration.Settings;
 
-/// <summary>Checks the example in docs/configuration.md against the setting definitions.</summary>
+/// <summary>Checks the configuration files in the manual against the setting definitions.</summary>
 public sealed class DocumentedExampleTests
 {
     private static readonly string PagePath = Path.Combine(Repository.Root, "docs", "configuration.md");
@@ -24,6 +24,28 @@ public sealed class DocumentedExampleTests
         cluster.Probe.Should().Be(new ProbeConfiguration { WatchLoadPrefix = "/registry/pods/" }); // The only non-default value.
         (cluster.Name, cluster.Discover, cluster.Tls.InsecureSkipVerify).Should()
             .Be(("default", false, false));
+    }
+
+    [Fact]
+    public void Example_with_two_clusters_is_valid()
+    {
+        var example = Manual.ReadBlock("docs/configuration.md", "name: staging");
+
+        var result = TestConfigurationLoader.Load(yaml: example, files: CreateExampleFiles());
+
+        result.Errors.Should().BeEmpty();
+        result.Configuration!.Clusters.Select(cluster => cluster.Name).Should().Equal("prod", "staging");
+    }
+
+    [Fact]
+    public void Debian_procedure_appends_a_valid_cluster_to_the_packaged_file()
+    {
+        var packaged = File.ReadAllText(Path.Combine(Repository.Root, "deploy/debian/clusters.yml"));
+        var appended = Manual.ReadBlock("docs/install.md", "<<END").Split("END\n")[1];
+
+        var cluster = TestConfigurationLoader.Load(yaml: packaged + appended, files: CreateExampleFiles()).SingleCluster();
+
+        cluster.Endpoints.Should().HaveCount(3);
     }
 
     private static Dictionary<string, string> CreateExampleFiles() =>
