@@ -28,6 +28,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("21e9f8f0", true)]
     [InlineData("52f5758d", true)]
     [InlineData("f9b989fa", true, 6)]
+    [InlineData("af72ea46", true)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded, int events = 5)
     {
         System.IO.File.Copy(
