@@ -18,6 +18,8 @@ tests:
       - { series: 'etcd_probe_failures_total{etcd_cluster="cut-off",etcd_endpoint="a:2379",operation="put",reason="timeout",instance="x:10379",job="probe"}', values: '0x9 1 2x19' }
       - { series: 'etcd_probe_cluster_failures_total{etcd_cluster="cut-off",operation="put",reason="timeout",instance="y:10379",job="probe"}', values: '0x30' }
       - { series: 'etcd_probe_failures_total{etcd_cluster="cut-off",etcd_endpoint="a:2379",operation="put",reason="timeout",instance="y:10379",job="probe"}', values: '0x30' }
+      # A follower that stalls now and then does not explain the outage.
+      - { series: 'ALERTS{alertname="EtcdWalFsyncStalled",alertstate="firing",etcd_cluster="frozen",stalls="recurring"}', values: '1x30' }
     promql_expr_test:
       - { expr: 'ALERTS{alertname="EtcdClusterWritesTimedOut"}', eval_time: 3m15s }
       - expr: 'group by (etcd_cluster) (ALERTS{alertname="EtcdClusterWritesTimedOut",alertstate="firing",severity="warning"})'

@@ -776,16 +776,17 @@ spec:
         runbook_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted?cluster={{ urlquery .Labels.etcd_cluster }}{{ else }}etcd-probe-exporter runbook EtcdFaultToleranceExhausted{{ end }}'
         dashboard_url: '{{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}'
     # Warns after an outage that was too short to page, such as a file system that was frozen for a backup. A put of the cluster probe timed
-    # out, and so did either a put through every endpoint or the next one of the cluster probe. The puts are spread over the probe interval,
+    # out, and so did either a put through every endpoint or a second one of the cluster probe. The puts are spread over the probe interval,
     # so that takes about ten seconds, which is longer than an election. With several exporters, all must have seen it.
-    # The offset gives the alerts in the last line a minute to report the same event.
+    # The offset gives the alerts in the last line a minute to report the same event. The warning for recurring stalls does not count,
+    # because one follower can keep it firing for days.
     - alert: EtcdClusterWritesTimedOut
       expr: |-
         min by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
           and (min by (etcd_cluster) (rate(etcd_probe_failures_total{operation="put",reason="timeout"}[1m] offset 1m)) > 0
             or min by (etcd_cluster) (etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 1m
               - etcd_probe_cluster_failures_total{operation="put",reason="timeout"} offset 2m) >= 2)
-          unless on (etcd_cluster) count_over_time(ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled"}[10m])
+          unless on (etcd_cluster) count_over_time(ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled",stalls=""}[5m])
       keep_firing_for: 1h
       labels:
         severity: warning

@@ -78,7 +78,11 @@ public sealed class PageGroupingTests
     [Trait("Run", "quick")]
     public async Task Warnings_about_one_slow_disk_share_a_ticket_that_its_page_does_not_inhibit()
     {
-        string[] slowness = [.. Slowness, "EtcdProbeSlowWrites", "EtcdHeartbeatsLate", "EtcdFrequentLeaderChanges"];
+        string[] slowness =
+        [
+            .. Slowness, "EtcdProbeSlowWrites", "EtcdHeartbeatsLate", "EtcdFrequentLeaderChanges", "EtcdClusterWritesTimedOut",
+            "EtcdWriteErrorBudgetBurn",
+        ];
         await using var receiver = await WebhookReceiver.StartAsync();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(AcceleratedRules.CreateAlertmanagerConfig(receiver.Url));
 

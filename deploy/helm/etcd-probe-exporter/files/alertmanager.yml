@@ -22,7 +22,7 @@ route:
     - matchers: [severity = info]
       receiver: nobody
     # One slow disk fires several of these warnings, so they share a ticket.
-    - matchers: [severity = warning, alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdHeartbeatsLate|EtcdFrequentLeaderChanges"]
+    - matchers: [severity = warning, alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdHeartbeatsLate|EtcdFrequentLeaderChanges|EtcdClusterWritesTimedOut|EtcdWriteErrorBudgetBurn"]
       group_by: [etcd_cluster, cluster]
     # PagerDuty opens one incident for each group, and does not ring again for an incident that someone has acknowledged. Each kind of
     # problem therefore has its own group. This route keeps the alerts that match none of the three below, such as those for a hung member.
