@@ -22,7 +22,8 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     private const string ThirdStableRevision = "f4a12430";
     private const string FourthStableRevision = "21e9f8f0";
     private const string FifthStableRevision = "52f5758d";
-    private const string PreviousRevision = "f9b989fa";
+    private const string SixthStableRevision = "f9b989fa";
+    private const string PreviousRevision = "af72ea46";
 
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
@@ -52,9 +53,13 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     public Task Every_workload_of_the_1_4_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
         UpgradeEveryWorkloadAsync(FifthStableRevision, "1.4.0");
 
-    [ReleasedChartFact(PreviousRevision)]
+    [ReleasedChartFact(SixthStableRevision)]
     public Task Every_workload_of_the_1_5_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(PreviousRevision, "1.5.0");
+        UpgradeEveryWorkloadAsync(SixthStableRevision, "1.5.0");
+
+    [ReleasedChartFact(PreviousRevision)]
+    public Task Every_workload_of_the_1_6_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
+        UpgradeEveryWorkloadAsync(PreviousRevision, "1.6.0");
 
     /// <summary>
     /// The API server rejects an upgrade that changes a selector or a claim template, so neither may depend on the version. With
