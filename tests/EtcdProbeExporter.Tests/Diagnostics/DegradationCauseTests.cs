@@ -213,7 +213,7 @@ public sealed class DegradationCauseTests
     [InlineData(2, "slow")]
     public void Rare_long_fsyncs_are_a_slow_disk_unless_local_reads_stall_too(double localRead, string cause)
     {
-        var metrics = Normal with { WalFsync = Disk((0.001, 5000), (3, 1)), HasRecurringLongFsyncs = true };
+        var metrics = Normal with { WalFsync = Disk((0.001, 5000), (2, 1)), HasRecurringLongFsyncs = true };
 
         Diagnose(Healthy, new(2, 2, localRead) { Metrics = metrics }, Healthy).Cause.Should().Be(cause);
     }

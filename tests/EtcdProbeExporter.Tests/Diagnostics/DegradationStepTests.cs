@@ -34,12 +34,11 @@ public sealed class DegradationStepTests
         GetStep(SlowDisk, SlowDisk, SlowDisk).Should().Mention("I/O", "share", "host").And.NotContainAny("leader", "clients");
 
     [Fact]
-    public void Leadership_transfer_is_left_to_the_reader_if_the_other_disks_are_unknown()
+    public void Step_is_only_the_repair_if_the_other_disks_are_unknown()
     {
         var unknown = Healthy with { Metrics = new MemberMetricsSummary() };
 
-        GetStep(SlowDisk, unknown, unknown).Should().Mention("If", "m1", "majority", "faster disks", "leadership")
-            .And.NotContain(Phrases.TransferLeadership);
+        GetStep(SlowDisk, unknown, unknown).Should().StartWith("Reduce other I/O on the disk of member m1 ");
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Diagnostics.Tracking;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Sampling;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -43,6 +44,8 @@ internal sealed class SimulatedCluster
 
     public ulong Leader { get; set; } = 1;
 
+    public bool IsWritable { get; set; } = true;
+
     public IReadOnlyList<RecordedRestore> Restores { get; set; } = [];
 
     public WriteMode WriteMode { get; set; } = WriteMode.Put;
@@ -75,7 +78,8 @@ internal sealed class SimulatedCluster
         _now += Interval;
         _elections.AddRange(HoldsElections ? [_now] : []);
         var endpoints = members.Select((member, index) => Probe(member, index, members.Length)).ToList();
-        var snapshot = TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Probes)]) with
+        FailureReason? failure = IsWritable ? null : FailureReason.Timeout;
+        var snapshot = TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Probes)], IsWritable, failure) with
         {
             TakenAt = _now,
             WriteMode = WriteMode,

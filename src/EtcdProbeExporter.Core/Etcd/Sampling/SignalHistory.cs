@@ -66,8 +66,7 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
     /// </summary>
     public bool Recurs(Signal signal)
     {
-        var periods = Readings.Zip(Readings.Skip(1), (start, end) => new SignalPeriod(start, end))
-            .Where(period => period.Measure(signal) > 0).ToList();
+        var periods = FindPeriodsWith(signal).ToList();
         if (periods is not [var first, .., var last])
         {
             return false;
@@ -76,6 +75,10 @@ internal sealed record SignalHistory(ImmutableArray<SignalReading> Readings)
         var events = periods.Sum(period => period.Measure(signal)!.Value);
         return last.Start.At - first.End.At >= (events - 1) * MinMeanPause;
     }
+
+    /// <summary>Returns the periods between two readings in which a counted event occurred.</summary>
+    public IEnumerable<SignalPeriod> FindPeriodsWith(Signal signal) =>
+        Readings.Zip(Readings.Skip(1), (start, end) => new SignalPeriod(start, end)).Where(period => period.Measure(signal) > 0);
 
     /// <summary>Returns the shortest period of at least the given length, or as much of it as the process has been sampled.</summary>
     private SignalPeriod? GetPeriodUntil(int index, TimeSpan length)

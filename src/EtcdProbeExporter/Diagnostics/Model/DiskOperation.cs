@@ -20,7 +20,7 @@ internal sealed record DiskOperation(
     Func<MemberMetricsSummary, LatencyHistogram?> Recent)
 {
     /// <summary>The alert pages if stalls keep coming more often than this, however many fast operations there are.</summary>
-    public static readonly TimeSpan PagingStallInterval = TimeSpan.FromSeconds(50);
+    public static readonly TimeSpan PagingStallInterval = TimeSpan.FromSeconds(35);
 
     public TimeSpan StallLength => StallFactor * Threshold.Critical;
 
@@ -46,11 +46,27 @@ internal sealed record DiskOperation(
     /// <summary>Returns the mean of the window or of the last few seconds, whichever is higher. Null if no operation completed.</summary>
     public TimeSpan? GetMean(MemberMetricsSummary metrics) => new[] { InWindow(metrics)?.Mean, Recent(metrics)?.Mean }.Max();
 
-    /// <summary>Returns the same for the latency between stalls.</summary>
-    public TimeSpan? GetUsual(MemberMetricsSummary metrics) => new[] { InWindow(metrics)?.Usual, Recent(metrics)?.Usual }.Max();
+    /// <summary>
+    /// Returns how long a write that arrives at a random moment waits for this operation, or null if none completed. It waits for the rest
+    /// of the running operation (the mean residual time of queueing theory), and then for its own. A steady 200 ms gives up to 300 ms, a
+    /// stall of 2s every 15s gives 140 ms, and one operation of 150 ms adds almost nothing.
+    /// </summary>
+    public TimeSpan? GetExpectedWait(MemberMetricsSummary metrics)
+    {
+        if (InWindow(metrics) is not { Mean: { } mean } latency || metrics.Window <= TimeSpan.Zero)
+        {
+            return null;
+        }
 
-    /// <summary>Returns a lower bound of the slowest operation in the window, or null if none completed.</summary>
-    public TimeSpan? GetLongest(MemberMetricsSummary metrics) => InWindow(metrics) is { Count: > 0 } all ? all.LongestAtLeast : null;
+        // The sum shows where the operations lie within their buckets. Equal stalls on both sides of a bound then count about the same.
+        var buckets = latency.Buckets.Select((count, index) => (Count: count, Bound: latency.FirstBound * (1 << index))).ToList();
+        var shareOfBound = Math.Clamp(latency.Sum / buckets.Sum(bucket => bucket.Count * bucket.Bound), 0.5, 1);
+        var sumOfSquares = buckets.Sum(bucket => bucket.Count * Math.Pow(shareOfBound * bucket.Bound, 2));
+
+        // The limit keeps malformed counts within the range of TimeSpan.
+        var residual = Math.Min(sumOfSquares / (2 * metrics.Window.TotalSeconds), metrics.Window.TotalSeconds);
+        return mean + TimeSpan.FromSeconds(residual);
+    }
 
     /// <summary>Returns the severity of the last few seconds, or null if they were fast or had a single outlier.</summary>
     public Severity? EvaluateRecent(MemberMetricsSummary metrics) => Threshold.EvaluateSustained(Recent(metrics));

@@ -122,11 +122,13 @@ internal sealed record Attribution(DegradationEvidence Evidence, ClusterWindow W
         }
 
         // A lasting failure needs current evidence. A suspect that no longer writes has another problem, and so do healthy members that
-        // stay without a leader.
+        // stay without a leader although they are enough to elect one.
         var disk = GetDisk(Window.FindMember(Evidence.Finding.Endpoint)?.Endpoint);
         var hasSuspectStopped = disk.HasStoppedCommitting && !disk.AreFsyncsCompleting;
         var isHealthyButLeaderless = !Evidence.Affects(endpoint.Label) && endpoint.State == EndpointState.NoLeader;
-        return !IsStale && !hasSuspectStopped && !isHealthyButLeaderless;
+        var view = Window.State.View;
+        var isMajorityDegraded = view.Voters?.Count - Evidence.Finding.DegradedEndpoints.Count < view.QuorumSize;
+        return !IsStale && !hasSuspectStopped && (!isHealthyButLeaderless || isMajorityDegraded);
     }
 
     private bool CanFailRequests(EndpointHealth endpoint)

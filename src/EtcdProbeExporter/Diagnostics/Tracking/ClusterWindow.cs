@@ -10,8 +10,6 @@ internal sealed class ClusterWindow
     /// <summary>A member stays among the suspects until another one is this many times worse.</summary>
     private const int SuspectFactor = 3;
 
-    private readonly List<string?> _outages;
-
     /// <param name="outages">The endpoints that are out of service for a reason of their own.</param>
     public ClusterWindow(ClusterState state, List<Finding> findings, DiagnosisMemory memory, List<string?> outages, Instant outageChangedAt)
     {
@@ -21,8 +19,7 @@ internal sealed class ClusterWindow
         Findings = findings;
         Thresholds = memory.Thresholds;
         Timeout = memory.Timeout;
-        PreviousSteps = memory.Degradation.Steps;
-        _outages = outages;
+        HasOutage = outages.Count > 0;
         OutageChangedAt = outageChangedAt;
         Start = Instant.Max(outageChangedAt, now - timing.Window);
         OngoingAfter = now - timing.Confirmation;
@@ -44,12 +41,9 @@ internal sealed class ClusterWindow
     /// <summary>The probe timeout.</summary>
     public TimeSpan Timeout { get; }
 
-    /// <inheritdoc cref="DegradationTracker.Steps"/>
-    public IReadOnlyList<IWindowStep> PreviousSteps { get; }
-
     public Instant Start { get; }
 
-    public bool HasOutage => _outages.Count > 0;
+    public bool HasOutage { get; }
 
     /// <summary>When an outage last began or ended. Earlier slow requests and elections are attributed to that outage.</summary>
     public Instant OutageChangedAt { get; }
@@ -64,8 +58,6 @@ internal sealed class ClusterWindow
     public TimeSpan? Delay => Members.Where(member => member.Delay > TimeSpan.Zero).Max(member => (TimeSpan?)member.Delay);
 
     public MemberWindow? Leader => FindMember(State.View.Leader?.Endpoint);
-
-    public bool IsRunning(MemberWindow member) => !_outages.Contains(member.Label) && !member.Endpoint.Traits.HasNoResponse;
 
     public MemberWindow? FindMember(ulong id) => Members.FirstOrDefault(member => member.Endpoint.LastMemberId == id);
 

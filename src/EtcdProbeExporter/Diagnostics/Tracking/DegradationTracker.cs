@@ -14,9 +14,6 @@ internal sealed record DegradationTracker
 {
     public static readonly DegradationTracker None = new();
 
-    /// <summary>The steps that the degradations of the latest evaluation proposed.</summary>
-    public IReadOnlyList<IWindowStep> Steps => [.. Reported.Select(attribution => attribution.Evidence.Step).OfType<IWindowStep>()];
-
     /// <summary>The degradations that the latest evaluation reported, and what they explain.</summary>
     private List<Attribution> Reported { get; init; } = [];
 

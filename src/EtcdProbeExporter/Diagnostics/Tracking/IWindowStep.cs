@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Etcd.Sampling;
+using EtcdProbeExporter.Diagnostics.Model;
 
 namespace EtcdProbeExporter.Diagnostics.Tracking;
 
@@ -7,6 +7,5 @@ internal interface IWindowStep
 {
     /// <summary>Returns the template of the step.</summary>
     /// <param name="window">The current window. The leader may have changed since the step was proposed.</param>
-    /// <param name="grownWork">The client work that may exhaust the resource, or null.</param>
-    string Format(ClusterWindow window, Signal? grownWork);
+    string Format(Finding finding, ClusterWindow window);
 }

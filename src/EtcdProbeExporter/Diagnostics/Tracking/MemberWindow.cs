@@ -15,6 +15,8 @@ internal sealed record MemberWindow(EndpointHealth Endpoint, string Name)
 
     public string Label => Endpoint.Label;
 
+    public bool IsServingVoter => Endpoint is { Traits.IsUsable: true, Probes.Status.IsLearner: false };
+
     /// <summary>The member's own measurements. All values are null if its metrics cannot be read.</summary>
     public MemberMetricsSummary Metrics => Endpoint.Probes.Metrics ?? NoMetrics;
 

@@ -46,7 +46,7 @@ internal sealed record TrackedDegradation(DegradationEvidence Evidence, Evidence
             Impact = impact,
             IsFault = impact != Impact.None && (Evidence.HasKnownCause || !Timeline.IsStale),
             Age = Timeline.Now - Timeline.Since,
-            StepTemplate = Evidence.Step?.Format(window, finding.GrownWork) ?? finding.StepTemplate,
+            StepTemplate = Evidence.Step?.Format(finding, window) ?? finding.StepTemplate,
         };
     }
 

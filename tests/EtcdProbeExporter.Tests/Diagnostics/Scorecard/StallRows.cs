@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Tests.Diagnostics.Scorecard;
 /// <summary>Disks that stall or are slow together, and outages that must not be mistaken for a stall.</summary>
 internal static class StallRows
 {
-    private const string SharedStorage = "slow disks likely share";
+    private const string SharedStorage = "They may share storage";
 
     /// <summary>A report that blames the victims, or that leads to the procedures for a lost quorum.</summary>
     private const string WrongLead = "runbook EtcdQuorumLost|[Tt]hrottle|Find the client";

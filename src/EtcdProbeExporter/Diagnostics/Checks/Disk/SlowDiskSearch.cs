@@ -47,20 +47,16 @@ internal static class SlowDiskSearch
         metrics => metrics.RecentWalFsync?.Mean >= LatencyLimits.RecommendedFsync
             || window.Thresholds.BackendCommit.EvaluateRecent(metrics) == Severity.Critical);
 
-    /// <summary>
-    /// Finds disks that are fast, except for an occasional fsync of seconds. A process that pauses also reports those, but then its local
-    /// reads are slow too.
-    /// </summary>
+    /// <summary>Finds disks that are fast, except for an occasional fsync of seconds.</summary>
     public static IEnumerable<DegradationEvidence> FindRareLongFsyncs(ClusterWindow window)
     {
         var fsync = window.Thresholds.WalFsync;
         var stalling = window.Members.Where(member => (member.Metrics.HasRecurringLongFsyncs || fsync.HasStalledAgain(member.Metrics))
             && GetLongest(member) >= fsync.Threshold.Critical).ToList();
 
-        // A local read also waits for a commit. One member that does not pause is therefore enough to show that the disks stall.
+        // One member that does not pause is enough to show that the disks stall.
         var notPausing = stalling.FindAll(member =>
-            GetLongest(member) > CpuEvidence.OutlierFactor * member.SlowestLocalRead
-            && !CpuEvidence.MayBeCpuDelay(GetLongest(member), member, window));
+            !MayBePausing(member) && !CpuEvidence.MayBeCpuDelay(GetLongest(member), member, window));
         return
             from suspect in window.SelectSuspects(notPausing, member => GetLongest(member).TotalSeconds)
             let names = IsEverywhere(stalling, window) ? "all members" : JoinNames([.. stalling.Select(member => member.Name)])
@@ -80,7 +76,7 @@ internal static class SlowDiskSearch
             select new DegradationEvidence(described, 2 * GetLongest(suspect))
             {
                 ShowsImpact = true,
-                Step = DiskRelief.CreateDiskStep(suspect, window),
+                Step = SlowDiskStep.Create(suspect, stalling, window),
             };
 
         static TimeSpan GetLongest(MemberWindow member) => member.Metrics.WalFsync!.LongestAtLeast;
@@ -98,8 +94,7 @@ internal static class SlowDiskSearch
             $"{member.Name} keeps exiting after its disk stalls",
             $"{restarts.ExitsAfterStalls} of {restarts.Exits} exits followed a WAL fsync of over {FormatDuration(RestartHistory.MinStall)}")
         let described = finding with { Headline = DescribeSlowDisks(window.Thresholds.WalFsync, [member], isEverywhere: false) }
-        let step = SlowDiskStep.FindPrevious(window) ?? new SlowDiskStep()
-        select new DegradationEvidence(described, RestartHistory.MinStall) { Step = step };
+        select new DegradationEvidence(described, RestartHistory.MinStall) { Step = new SlowDiskStep() };
 
     /// <summary>Reports the remaining slow commits without a cause.</summary>
     public static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
@@ -129,7 +124,7 @@ internal static class SlowDiskSearch
         // One slow response keeps a member from being the suspect, but not from being listed with disks that are about as slow.
         var slowest = slow.Max(member => operation.GetMean(member.Metrics));
         slow = [.. window.Members.Where(member => slow.Contains(member)
-            || (operation.IsSlowOnAverage(member.Metrics) && DiskRelief.ReliefFactor * operation.GetMean(member.Metrics) >= slowest))];
+            || (operation.IsSlowOnAverage(member.Metrics) && DiskRelief.ClearFactor * operation.GetMean(member.Metrics) >= slowest))];
         var isEverywhere = IsEverywhere(slow, window);
         var fsync = window.Thresholds.WalFsync;
         var commit = window.Thresholds.BackendCommit;
@@ -156,9 +151,23 @@ internal static class SlowDiskSearch
                 CanDelayHeartbeats = DiskEvidence.HasCriticalFsyncs(window),
                 ShowsImpact = window.Delay is not null && operation.EvaluateRecent(suspect.Metrics) == Severity.Critical,
                 CoveredAlerts = [SlowCommits.Alert],
-                Step = cause.IsDegradation ? DiskRelief.CreateDiskStep(suspect, window) : null,
+                Step = cause.IsDegradation ? SlowDiskStep.Create(suspect, slow, window) : null,
             };
         }
+    }
+
+    /// <summary>A process that pauses briefly also reports long fsyncs, but then its local reads are slow too.</summary>
+    private static bool MayBePausing(MemberWindow member)
+    {
+        var fsyncs = member.Metrics.WalFsync!;
+        if (fsyncs.Longest >= RestartHistory.MinStall)
+        {
+            return false;
+        }
+
+        // A local read also waits for a running commit, which takes at most twice the lower bound of its bucket.
+        var commitWait = 2 * (member.Metrics.BackendCommit?.LongestAtLeast ?? TimeSpan.Zero);
+        return CpuEvidence.OutlierFactor * (member.SlowestLocalRead - commitWait) >= fsyncs.LongestAtLeast;
     }
 
     /// <summary>Cites the threshold that makes the finding critical, or both thresholds, because failing requests can also do so.</summary>

@@ -1,52 +1,41 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Checks.Evidence;
 using EtcdProbeExporter.Diagnostics.Tracking;
+using EtcdProbeExporter.Etcd.Sampling;
 
 namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 
 /// <summary>
-/// Estimates how long a write takes under each possible leader. The leader writes its WAL while its followers do, and commits once a
-/// quorum has (etcd server/etcdserver/raft.go). The member that serves the client must then have written and applied the entry too.
+/// Estimates how long a write takes. The leader writes its WAL while its followers do, and commits once a quorum has (etcd
+/// server/etcdserver/raft.go). The member that serves the client must then have written and applied the entry too. A time is null if a
+/// figure is missing, so that no comparison with it holds.
 /// </summary>
-/// <param name="Disks">The disk of each running voter. There are at least <paramref name="QuorumSize"/>.</param>
-internal sealed record WriteEstimate(IReadOnlyDictionary<MemberWindow, WriteEstimate.Disk> Disks, int QuorumSize)
+internal sealed class WriteEstimate(ClusterWindow window)
 {
-    /// <summary>Returns the estimate, or null if too few voters run, or one that may be running has no figure.</summary>
-    public static WriteEstimate? Create(ClusterWindow window, Func<MemberWindow, Disk?> measureDisk)
+    public TimeSpan? GetWalTime(MemberWindow member) => window.Thresholds.WalFsync.GetExpectedWait(member.Metrics);
+
+    /// <summary>Returns the wait for the WAL, or for one of the two fsyncs of a backend commit if that is longer.</summary>
+    public TimeSpan? GetDiskTime(MemberWindow member)
     {
-        var disks = new Dictionary<MemberWindow, Disk>();
-        foreach (var voter in window.State.View.Voters ?? [])
-        {
-            var member = window.FindMember(voter.Member.Id);
-            var isOutOfService = member is null || !window.IsRunning(member);
-            if (voter.IsKnown && isOutOfService && !voter.ParticipatesInQuorum(hasLeader: true))
-            {
-                continue;
-            }
-
-            if (member is null || measureDisk(member) is not { } disk)
-            {
-                return null;
-            }
-
-            disks[member] = disk;
-        }
-
-        return window.State.View.QuorumSize is { } quorum && disks.Count >= quorum ? new WriteEstimate(disks, quorum) : null;
+        // On a busy member, a commit also waits for requests such as large lists. Those would move with the clients.
+        var isBusy = ClientWork.FindGrowth(member, window).Exists(change => change.Signal == Signals.Cpu);
+        var backendTime = isBusy ? null : window.Thresholds.BackendCommit.GetExpectedWait(member.Metrics) / 2;
+        return GetWalTime(member)?.AtLeast(backendTime ?? TimeSpan.Zero);
     }
 
-    public TimeSpan GetCommitTime(MemberWindow leader)
+    /// <summary>Returns the time until the leader and a quorum have written an entry, or null if too few voters run.</summary>
+    public TimeSpan? GetCommitTime(MemberWindow leader)
     {
-        var acknowledgments = Disks.Keys.Except([leader]).Select(follower => GetRoundTrip(leader, follower) + Disks[follower].Fsync);
-        return acknowledgments.Order().Take(QuorumSize - 1).Append(Disks[leader].Delay).Max();
+        var voters = window.Members.Where(member => member.IsServingVoter);
+        var writes = voters.Select(voter => GetRoundTrip(leader, voter) + GetWalTime(voter)).OfType<TimeSpan>().Order().ToList();
+        return window.State.View.QuorumSize is { } quorum && writes.Count >= quorum
+            ? GetWalTime(leader)?.AtLeast(writes[quorum - 1])
+            : null;
     }
 
-    /// <summary>Returns the time that a client of the member waits. A busy member first finishes the fsync that it has begun.</summary>
-    public TimeSpan GetClientTime(MemberWindow member, MemberWindow leader) =>
-        GetCommitTime(leader) + GetRoundTrip(leader, member) + Disks[member].Delay;
+    /// <summary>Returns the time that a client of the member waits in addition to the commit, which every client waits for.</summary>
+    public TimeSpan? GetClientTime(MemberWindow member, MemberWindow leader) => GetRoundTrip(leader, member) + GetDiskTime(member);
 
     private static TimeSpan GetRoundTrip(MemberWindow from, MemberWindow to) =>
         from.Metrics.PeerRoundTrips.FirstOrDefault(peer => peer.PeerId == to.Endpoint.LastMemberId)?.Latency.Mean ?? TimeSpan.Zero;
-
-    /// <param name="Fsync">The latency of a WAL fsync, which is all that a follower's acknowledgment waits for.</param>
-    /// <param name="Delay">The same, or the latency of one fsync of the backend if that is longer.</param>
-    public sealed record Disk(TimeSpan Fsync, TimeSpan Delay);
 }

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Diagnostics.Tracking;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing.Optional;
@@ -83,7 +84,8 @@ internal static class StartupCauses
         ShortText = "down repeatedly",
         State = EndpointState.Unreachable,
         Condition = static (endpoint, _) => endpoint is { Restarts.IsRepeated: true, Probes.NewConnectionError: null }
-            && !HasProblem(endpoint, ConnectionProblem.HostUnreachable),
+            && !HasProblem(endpoint, ConnectionProblem.HostUnreachable)
+            && !StaysDownAfterStalls(endpoint),
         Symptom = SymptomKind.Exit,
         StepRunbook = Cause.StartupRunbook,
     };
@@ -129,4 +131,8 @@ internal static class StartupCauses
     /// <summary>Whether another port of the member responds, and nothing shows a network problem on the client port.</summary>
     private static bool IsRunningWithoutServing(EndpointHealth endpoint) =>
         endpoint.Probes is { Process.IsRunning: true, AcceptsConnections: not false, HasLateResponses: false };
+
+    /// <summary>A slow disk explains the exits, but not why nothing restarts the member. That member must be started.</summary>
+    private static bool StaysDownAfterStalls(EndpointHealth endpoint) =>
+        endpoint.Restarts.FollowDiskStalls && endpoint.StateDuration >= DiskProgress.MaxInterruption;
 }
