@@ -1,8 +1,8 @@
 namespace EtcdProbeExporter.Alerting;
 
 /// <summary>
-/// Decides whether the own step of an alert is safe, from the action that its template declares. An alert whose step is not safe gives the
-/// step for the situation instead.
+/// The table of the actions that each situation forbids. <c>StepPolicy</c> applies it to a diagnosis. The generated rules and the runbooks
+/// use it where there is no diagnosis.
 /// </summary>
 internal static class StepSafety
 {
@@ -25,6 +25,23 @@ internal static class StepSafety
     };
 
     public static bool Forbids(this Situation situation, RemediationAction action) => ForbiddenActions[situation].Contains(action);
+
+    /// <summary>Returns the warning for a reader who must check the situation, or null if the action is always safe.</summary>
+    public static string? FindWarning(RemediationAction action)
+    {
+        var signs = Enum.GetValues<Situation>().Where(situation => situation.Forbids(action)).SelectMany(GetSigns).ToList();
+        return signs is [.. var others, var last]
+            ? $"Do not take this step while another alert reports {string.Join(", ", others)} or {last}."
+            : null;
+    }
+
+    private static string[] GetSigns(Situation situation) => situation switch
+    {
+        Situation.DataDiffers => ["a split brain", "inconsistent data"],
+        Situation.Rollback => ["a rollback"],
+        Situation.MemberFailing => ["a failing member"],
+        _ => throw new ArgumentOutOfRangeException(nameof(situation)),
+    };
 }
 
 /// <summary>A condition of a cluster in which some steps are unsafe.</summary>

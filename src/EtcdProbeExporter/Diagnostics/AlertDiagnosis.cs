@@ -20,13 +20,12 @@ internal sealed record AlertDiagnosis(string Text, string FirstStep, int Rank)
     /// </summary>
     public static AlertDiagnosis? Create(Diagnosis diagnosis)
     {
-        if (diagnosis.Problem is not { Cause: { } cause } problem)
+        if (diagnosis is not { Problem: { Cause: { } cause } problem, ProblemStep: { } step })
         {
             return null;
         }
 
-        var step = problem.IsFault ? diagnosis.FirstStep : diagnosis.Steps[problem];
-        return new AlertDiagnosis(string.Join(' ', Describe(problem, cause, diagnosis)), step!.Text, GetRank(problem, cause, diagnosis))
+        return new AlertDiagnosis(string.Join(' ', Describe(problem, cause, diagnosis)), step.Text, GetRank(problem, cause, diagnosis))
         {
             IsUnsafeAfterRollback = OldDataGuard.IsUnguarded(step, diagnosis.State),
         };

@@ -37,7 +37,7 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// </summary>
     public Diagnosis? ForMetrics { get; init; }
 
-    /// <summary>The own step of each finding that has one. Views use <see cref="GetStep"/>.</summary>
+    /// <summary>The allowed step of each finding that has one. Views use <see cref="GetStep"/>.</summary>
     public IReadOnlyDictionary<Finding, FirstStep> Steps { get; init; } = ImmutableDictionary<Finding, FirstStep>.Empty;
 
     /// <summary>The finding that <see cref="FirstStep"/> addresses, or null if there is no step.</summary>
@@ -52,6 +52,12 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// The evidence about data, the rollback or the fault that ranks first, or else the slowness that does. Null if there is none.
     /// </summary>
     public Finding? Problem { get; init; }
+
+    /// <summary>The step that alerts give while there is a <see cref="Problem"/>.</summary>
+    public FirstStep? ProblemStep { get; init; }
+
+    /// <summary>The policy that <see cref="Steps"/> have passed. It also decides on the own steps of alerts and runbooks.</summary>
+    public StepPolicy Policy { get; init; } = StepPolicy.None;
 
     /// <summary>What changed when the problem began, or null if nothing is slow or failing.</summary>
     public ChangeSummary? Changes => Memory.Changes is { IsPaused: false } tracker ? tracker.Changes : null;
@@ -88,22 +94,28 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
         var largestChange = memory.Changes is { IsPaused: false } tracker ? tracker.Largest : null;
         var steps = StepAdvisor.AdviseAll(findings, state, gate, largestChange);
 
-        // 6. Rank: the step of the most urgent finding is the first step.
+        // 6. Rank: the step of the most urgent finding is the first step. The policy holds back the steps that are unsafe meanwhile.
         var ranked = Ranking.Rank(findings, steps, state);
         var urgent = ranked.FirstOrDefault();
         var fault = ranked.Find(f => f.IsFault);
-        var problem = fault ?? ranked.Find(f => f.IsSlowness);
+        var faultOrSlowness = fault ?? ranked.Find(f => f.IsSlowness);
+        var problem = urgent is { IsAboutData: true } or { IsRollback: true } ? urgent : faultOrSlowness;
+        var firstStep = urgent is null ? null : steps[urgent];
+        var problemStep = problem is { IsFault: false } ? steps[problem] : firstStep;
+        var policy = StepPolicy.Create(problem, problemStep, steps, state);
 
         // 7. Remember: the next evaluation gets what changed when the problem began, the disk stalls, and the state of stages 2 to 4.
-        var changes = ChangeTracker.Update(memory.Changes, problem ?? slowRequests, state, memory.Thresholds);
+        var changes = ChangeTracker.Update(memory.Changes, faultOrSlowness ?? slowRequests, state, memory.Thresholds);
         var next = StalledDiskCauses.RecordDiskStalls(gate.Memory, observed, state).RecordFacts(state);
 
-        var diagnosis = new Diagnosis(state, findings, urgent is null ? null : steps[urgent])
+        var diagnosis = new Diagnosis(state, findings, firstStep)
         {
-            Steps = steps,
+            Steps = policy.Apply(steps),
+            Policy = policy,
             MostUrgent = urgent,
             MostUrgentFault = fault,
-            Problem = urgent is { IsAboutData: true } or { IsRollback: true } ? urgent : problem,
+            Problem = problem,
+            ProblemStep = problemStep,
             Memory = next with { Ages = ages, Degradation = degradation, Changes = changes },
         };
         return UnseenCluster.Evaluate(state, findings) is { } unseen ? diagnosis.ReplaceFailedClusterProbes(unseen) : diagnosis;

@@ -29,29 +29,18 @@ internal static class ExplainedAlerts
             from subject in GetSubjects(GetEndpoints(finding, diagnosis), diagnosis)
             select (alert.Name, subject);
 
-        var situation = FindSituation(problem, diagnosis);
+        // The metrics carry only one step. If a fault ranks above a rollback, the rules insert the step for that rollback themselves.
         var heldBack =
             from alert in AlertCatalog.All
-            where situation?.Forbids(alert.Action) == true
+            where diagnosis.Policy.FindReplacement(alert) is { } step && step == diagnosis.ProblemStep
             from subject in GetSubjects(diagnosis.State.Endpoints, diagnosis)
             select (alert.Name, subject);
         return explained.Union(heldBack);
     }
 
-    private static Situation? FindSituation(Finding problem, Diagnosis diagnosis)
-    {
-        if (problem.IsAboutData)
-        {
-            return Situation.DataDiffers;
-        }
-
-        if (problem.IsRollback || diagnosis.Steps.GetValueOrDefault(problem) is { ProtectsOldData: true })
-        {
-            return Situation.Rollback;
-        }
-
-        return diagnosis.State.Endpoints.Any(endpoint => endpoint.Traits.FailsWrites) ? Situation.MemberFailing : null;
-    }
+    /// <summary>Returns the step that the alert gives for the subject instead of its own, or null if it keeps its own.</summary>
+    public static FirstStep? FindStep(Diagnosis diagnosis, Alert alert, string subject) =>
+        Find(diagnosis).Contains((alert.Name, subject)) ? diagnosis.ProblemStep : diagnosis.Policy.FindReplacement(alert);
 
     private static bool Explains(Finding problem, Finding finding, Diagnosis diagnosis)
     {

@@ -52,9 +52,20 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
             return null;
         }
 
+        if (values.Context.DoNow is { } diagnosed)
+        {
+            return diagnosed;
+        }
+
         var steps = RunbookSteps.ForAlert(Name);
         var appliesToEveryCause = steps.Steps.Count == 1 || Alert.DescribesDefaultStep;
-        return values.Context.DoNow ?? (appliesToEveryCause ? values.ExpandText(steps.GetText([])) : UnknownCauseStep);
+        if (!appliesToEveryCause)
+        {
+            return UnknownCauseStep;
+        }
+
+        var step = values.ExpandText(steps.GetText([]));
+        return StepSafety.FindWarning(Alert.Action) is { } warning ? $"{step} {warning}" : step;
     }
 
     /// <summary>Returns the heading with the given anchor, or null if there is none.</summary>

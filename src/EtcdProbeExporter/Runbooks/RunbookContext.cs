@@ -69,7 +69,7 @@ internal sealed record RunbookContext
     /// <summary>The current problem that corresponds to this runbook's alert, or null if there is none or it is unknown.</summary>
     public string? Wrong { get; init; }
 
-    /// <summary>The first step for the problem in <see cref="Wrong"/>.</summary>
+    /// <summary>The step for <see cref="Wrong"/>, or else the step that replaces the alert's own. Null if there is neither.</summary>
     public string? DoNow { get; init; }
 
     /// <summary>The shell command with which <see cref="DoNow"/> ends, or null.</summary>

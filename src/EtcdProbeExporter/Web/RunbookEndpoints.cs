@@ -95,7 +95,7 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
         }
 
         var finding = FindActiveFinding(report.Diagnosis, name, endpoint);
-        var step = finding is null ? null : report.Diagnosis.GetStep(finding);
+        var step = finding is null ? FindAlertStep(report.Diagnosis, name, endpoint) : report.Diagnosis.GetStep(finding);
         var configuration = exporter.FindClusterContext(report.Name)?.Configuration;
         var address = getAddress(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
         var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
@@ -106,6 +106,9 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             DoNowCommand = step?.Command,
         };
     }
+
+    private static FirstStep? FindAlertStep(Diagnosis diagnosis, string name, string? endpoint) =>
+        Runbook.Find(name)?.Alert is { } alert ? ExplainedAlerts.FindStep(diagnosis, alert, endpoint ?? "") : null;
 
     private string? ExplainMissingCluster(string? cluster, List<string> choices)
     {

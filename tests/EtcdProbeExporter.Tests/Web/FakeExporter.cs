@@ -16,6 +16,9 @@ internal sealed class FakeExporter : IExporterStatus
 
     public ClusterState State { get; init; } = TestClusters.HungLeader();
 
+    /// <summary>The report to serve, or null to diagnose <see cref="State"/>.</summary>
+    public ClusterReport? Report { get; init; }
+
     /// <summary>The exception to throw when the cluster reports are requested, or null to succeed.</summary>
     public Exception? ExceptionToThrow { get; set; }
 
@@ -40,7 +43,7 @@ internal sealed class FakeExporter : IExporterStatus
     public ClusterProber? FindProber(string cluster) => null;
 
     public IReadOnlyList<ClusterReport> GetClusterReports() =>
-        ExceptionToThrow is null ? [TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;
+        ExceptionToThrow is null ? [Report ?? TestClusters.CreateReport(State), .. OtherReports] : throw ExceptionToThrow;
 
     /// <summary>Creates a fake exporter that probes the cluster's only endpoint.</summary>
     public static FakeExporter ForCluster(ClusterConfiguration cluster)

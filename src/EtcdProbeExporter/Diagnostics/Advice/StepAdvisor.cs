@@ -11,10 +11,7 @@ using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Advice;
 
-/// <summary>
-/// Turns the step that a finding proposes into the one that is shown. The step must be safe to follow without any other knowledge, so it
-/// stops, restarts or replaces a member only if <see cref="DisruptionGate"/> has approved that.
-/// </summary>
+/// <summary>Writes the step of a finding: the one that it proposes, or the safer one that <see cref="StepPolicy"/> requires.</summary>
 internal static class StepAdvisor
 {
     /// <summary>Returns the step for each finding that has one. A consequence gets the step of its root cause.</summary>
@@ -61,18 +58,9 @@ internal static class StepAdvisor
             EndpointOrder = cause.Target == RemediationTarget.DatabaseSpace ? GetEndpointsLeaderLast(state) : [],
         };
 
-        var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
-        if (denial is { } reason)
+        if (StepPolicy.FindSaferStep(step, finding, state, gate) is var (saferStep, template))
         {
-            var readOnlyStep = step with { Action = RemediationAction.Investigate, Target = RemediationTarget.None };
-            return readOnlyStep.WithText(DescribeDeniedStep(cause, reason, hasPeers: state.View.MemberList is not [_]), state);
-        }
-
-        if (OldDataGuard.FindSafeStep(cause, endpoint, state, gate?.Memory.LargerMembership) is var (action, template))
-        {
-            var target = action == cause.Action ? cause.Target : RemediationTarget.None;
-            var safeStep = step with { Action = action, Target = target, ProtectsOldData = true };
-            return safeStep.WithText(template, state) with { Runbook = AlertCatalog.DataRolledBack.Name };
+            return saferStep.WithText(template, state);
         }
 
         // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
@@ -102,44 +90,6 @@ internal static class StepAdvisor
     /// <summary>A member has no name until it starts.</summary>
     private static string FormatMembersThatNeverStarted(ClusterView view) => DisplayFormat.JoinNames(
         [.. view.MemberList!.Where(m => m.NeverStarted).Select(m => m.PeerUrls is [var url, ..] ? url : EtcdId.Format(m.Id))]);
-
-    /// <summary>
-    /// Returns the step that replaces a denied disruptive one. An API server that uses only the stalled member fails whether or not that
-    /// member is stopped, and moving its clients helps as long as the rest of the cluster works and has the same data.
-    /// </summary>
-    private static string DescribeDeniedStep(Cause cause, GateDenial denial, bool hasPeers)
-    {
-        if (cause.StartsMember)
-        {
-            return "Do not start any member yet: the members' data may differ. "
-                + "Back up every data directory first, as the runbook EtcdConsistencyViolation describes.";
-        }
-
-        var canMoveClients = cause.Action == RemediationAction.Stop
-            && denial is GateDenial.Unconfirmed or GateDenial.NeededForQuorum or GateDenial.AnotherMember;
-        var reason = !hasPeers && denial == GateDenial.NoQuorum ? "Leave the member running: it is the only one." : DescribeDenial(denial);
-        return $"{GetInvestigation(cause, hasPeers)} {reason}"
-            + (canMoveClients ? " On kubeadm, set the --etcd-servers of its API server to the other members." : "");
-    }
-
-    private static string GetInvestigation(Cause cause, bool hasPeers) => cause.Action switch
-    {
-        RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --rev.",
-        RemediationAction.Restart => "Check the process state and the log output of member {member} on node {node}.",
-        _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member}"
-            + (hasPeers ? " for peer errors." : "."),
-    };
-
-    private static string DescribeDenial(GateDenial denial) => denial switch
-    {
-        GateDenial.ExpiredCertificate => "Leave the member running: an expired certificate may explain the problem.",
-        GateDenial.SplitBrain => "Leave the member running: a split brain may explain the problem.",
-        GateDenial.DataAtRisk => "Leave the member running: the members' data may differ.",
-        GateDenial.NoQuorum => "Leave the member running: the cluster has likely lost quorum.",
-        GateDenial.NeededForQuorum => "Leave the member running: the cluster may need it for quorum.",
-        GateDenial.AnotherMember => "Leave the member running: a step for another member is pending or was just taken.",
-        _ => "Leave the member running until repeated probes confirm the cause.",
-    };
 
     private static IReadOnlyList<string> GetEndpointsLeaderLast(ClusterState state) =>
     [
