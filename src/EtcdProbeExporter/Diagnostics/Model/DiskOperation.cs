@@ -53,7 +53,7 @@ internal sealed record DiskOperation(
     /// </summary>
     public TimeSpan? GetExpectedWait(MemberMetricsSummary metrics)
     {
-        if (InWindow(metrics) is not { Mean: { } mean } latency || metrics.Window <= TimeSpan.Zero)
+        if (InWindow(metrics) is not { Count: > 0 } latency || metrics.Window <= TimeSpan.Zero)
         {
             return null;
         }
@@ -65,7 +65,7 @@ internal sealed record DiskOperation(
 
         // The limit keeps malformed counts within the range of TimeSpan.
         var residual = Math.Min(sumOfSquares / (2 * metrics.Window.TotalSeconds), metrics.Window.TotalSeconds);
-        return mean + TimeSpan.FromSeconds(residual);
+        return GetMean(metrics) + TimeSpan.FromSeconds(residual);
     }
 
     /// <summary>Returns the severity of the last few seconds, or null if they were fast or had a single outlier.</summary>

@@ -33,7 +33,9 @@ internal sealed record DiskRelief(MemberWindow? Successor, IReadOnlyList<MemberW
 
         var times = members.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));
         var toLeave = slow.FindAll(from => from != successor && available.Exists(to => times[from] > ClearFactor * times[to]));
-        var destinations = available.FindAll(to => toLeave.TrueForAll(from => times[from] > ClearFactor * times[to]));
+
+        // With the full margin, each sample could choose differently between members that are about as fast as each other.
+        var destinations = available.FindAll(to => toLeave.TrueForAll(from => times[from] > ClearFactor / 2 * times[to]));
         var areAllOthersFaster = toLeave.Count + destinations.Count == window.State.View.Voters?.Count;
         return new DiskRelief(successor, toLeave, areAllOthersFaster ? null : destinations.FirstOrDefault());
     }

@@ -23,7 +23,7 @@ internal sealed record SlowDiskStep(bool AreSlowTogether = false, bool MayBePaus
         var times = slow.Select(new WriteEstimate(window).GetDiskTime).OrderDescending().ToList();
         var fsync = window.Thresholds.WalFsync;
         var metrics = suspect.Metrics;
-        var isMostlyFast = !fsync.IsSlowOnAverage(metrics) && fsync.GetExpectedWait(metrics) < fsync.Threshold.Warning;
+        var isMostlyFast = fsync.GetExpectedWait(metrics) < fsync.Threshold.Warning;
         return new SlowDiskStep(
             AreSlowTogether: times is [var slowest, var next, ..] && slowest <= DiskRelief.ClearFactor * next,
             MayBePausing: isMostlyFast && fsync.GetSeverity(metrics) == Severity.Warning && !metrics.HasLongFsync);

@@ -276,6 +276,21 @@ public sealed class SlowDiskStepTests
         GetStep(Fsyncs(0.4), BusyWithStalls(2, count: 1), Healthy).Should().StartWith("Transfer leadership to m3 ");
 
     [Fact]
+    public void Similar_members_on_both_sides_of_the_margin_are_both_destinations() =>
+        GetStep(Fsyncs(0.09), Fsyncs(0.4), Fsyncs(0.12)).Should().Contain("member m2 to the faster members. ");
+
+    [Fact]
+    public void Fast_fsyncs_from_before_the_onset_do_not_delay_the_move()
+    {
+        GetStep(TurnsSlow(0.1), TurnsSlow(0.6), TurnsSlow(0.1)).Should().StartWith("Move clients that are pinned to member m2 ");
+
+        static SimulatedMember TurnsSlow(double seconds) => new(0.5)
+        {
+            Metrics = WithFsyncs(seconds) with { WalFsync = TestMemberMetrics.Disk((0.001, 100), (seconds, (int)(9 / seconds))) },
+        };
+    }
+
+    [Fact]
     public void Near_successor_is_preferred_to_a_distant_one()
     {
         var metrics = WithFsyncs(0.8) with { PeerRoundTrips = [new PeerRoundTrip(2, Peer((0.07, 4)), false)] };
