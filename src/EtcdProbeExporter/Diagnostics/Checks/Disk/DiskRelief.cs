@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 internal sealed record DiskRelief(MemberWindow? Successor, IReadOnlyList<MemberWindow> ToLeave, MemberWindow? Destination)
 {
     /// <summary>A time is clearly longer than another from this ratio. etcd's buckets alone blur a latency by a factor of two.</summary>
-    public const double ClearFactor = 4;
+    private const double ClearFactor = 4;
 
     /// <param name="slowEndpoints">The members that the finding names as slow. No other member loses work.</param>
     public static DiskRelief Find(IReadOnlyList<string> slowEndpoints, ClusterWindow window)

@@ -14,6 +14,9 @@ namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 /// <summary>Finds a disk that completes its writes, but slowly. Attribution decides which other findings are its consequences.</summary>
 internal static class SlowDiskSearch
 {
+    /// <summary>Disks whose latencies differ by no more than this factor are reported as slow together.</summary>
+    public const double SimilarFactor = 3;
+
     public static readonly Cause SlowFsyncs =
         new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.ReduceLoad, RemediationTarget.Disk)
         {
@@ -124,7 +127,7 @@ internal static class SlowDiskSearch
         // One slow response keeps a member from being the suspect, but not from being listed with disks that are about as slow.
         var slowest = slow.Max(member => operation.GetMean(member.Metrics));
         slow = [.. window.Members.Where(member => slow.Contains(member)
-            || (operation.IsSlowOnAverage(member.Metrics) && DiskRelief.ClearFactor * operation.GetMean(member.Metrics) >= slowest))];
+            || (operation.IsSlowOnAverage(member.Metrics) && SimilarFactor * operation.GetMean(member.Metrics) >= slowest))];
         var isEverywhere = IsEverywhere(slow, window);
         var fsync = window.Thresholds.WalFsync;
         var commit = window.Thresholds.BackendCommit;

@@ -25,7 +25,7 @@ internal sealed record SlowDiskStep(bool AreSlowTogether = false, bool MayBePaus
         var metrics = suspect.Metrics;
         var isMostlyFast = fsync.GetExpectedWait(metrics) < fsync.Threshold.Warning;
         return new SlowDiskStep(
-            AreSlowTogether: times is [var slowest, var next, ..] && slowest <= DiskRelief.ClearFactor * next,
+            AreSlowTogether: times is [var slowest, var next, ..] && slowest <= SlowDiskSearch.SimilarFactor * next,
             MayBePausing: isMostlyFast && fsync.GetSeverity(metrics) == Severity.Warning && !metrics.HasLongFsync);
     }
 
