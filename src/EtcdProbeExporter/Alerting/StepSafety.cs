@@ -31,7 +31,7 @@ internal static class StepSafety
     {
         var signs = Enum.GetValues<Situation>().Where(situation => situation.Forbids(action)).SelectMany(GetSigns).ToList();
         return signs is [.. var others, var last]
-            ? $"Do not take this step while another alert reports {string.Join(", ", others)} or {last}."
+            ? $"If another alert reports {string.Join(", ", others)} or {last}, follow that alert before you take this step."
             : null;
     }
 

@@ -91,7 +91,7 @@ public sealed class StepPolicyTests
             ExplainedAlerts.Find(report.Diagnosis).Should().Contain((alert.Name, Endpoint));
             (await GetRunbookAsync(report, alert)).Should().Contain($"Do now {AlertDiagnosis.Create(report.Diagnosis)!.FirstStep}");
             Runbook.Find(alert.Name)!.GetFirstStep(new RunbookSubstitutions(new RunbookContext()))
-                .Should().MatchRegex($"^Run etcd-probe-exporter check or|Do not take this step while .*{warning}");
+                .Should().MatchRegex($"^Run etcd-probe-exporter check or|If another alert reports .*{warning}");
         }
     }
 
