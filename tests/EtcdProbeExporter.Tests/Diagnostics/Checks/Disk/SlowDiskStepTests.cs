@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd.Sampling;
-using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Tests.Etcd.Sampling;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedCluster;
 using static EtcdProbeExporter.Tests.Diagnostics.SimulatedMember;
