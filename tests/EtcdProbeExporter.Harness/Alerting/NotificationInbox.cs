@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Harness.Alerting;
 
-/// <summary>Stands in for Slack, PagerDuty and a mail server on loopback, and keeps the latest notification to each.</summary>
+/// <summary>Stands in for Slack, PagerDuty and a mail server on loopback, and keeps the notifications to each.</summary>
 internal sealed partial class NotificationInbox : IAsyncDisposable
 {
     public const string Slack = "slack";
@@ -20,7 +20,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
 
     public const string Email = "email";
 
-    private readonly ConcurrentDictionary<string, Notification> _latest = new();
+    private readonly ConcurrentQueue<(string Channel, Notification Notification)> _received = new();
     private readonly ConcurrentDictionary<string, bool> _openIncidents = new();
     private readonly ConcurrentQueue<Notification> _pages = new();
     private readonly (int Http, int Smtp) _ports = (Ports.Next(), Ports.Next());
@@ -39,7 +39,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
     }
 
     /// <summary>The latest notification by channel.</summary>
-    public IReadOnlyDictionary<string, Notification> Latest => new Dictionary<string, Notification>(_latest);
+    public IReadOnlyDictionary<string, Notification> Latest => GetLatest(mentioning: "");
 
     /// <summary>
     /// The notifications for which a phone rings. PagerDuty appends a trigger to the open incident with the same deduplication key, which
@@ -70,6 +70,12 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
             + $"global: {{ pagerduty_url: '{PagerDutyUrl}', smtp_require_tls: false }}\n";
     }
 
+    /// <summary>Returns the latest notification by channel that mentions an alert. Each group of alerts is sent separately.</summary>
+    public IReadOnlyDictionary<string, Notification> GetLatest(string mentioning) => _received
+        .Where(one => one.Notification.Text.Contains(mentioning, StringComparison.Ordinal))
+        .GroupBy(one => one.Channel, one => one.Notification)
+        .ToDictionary(channel => channel.Key, channel => channel.Last());
+
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     private async Task ReceiveRequestAsync(HttpContext context)
@@ -77,7 +83,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
         var body = (await JsonNode.ParseAsync(context.Request.Body))!;
         if (body["attachments"]?[0] is { } attachment)
         {
-            _latest[Slack] = new($"{attachment["title"]}", $"{attachment["text"]}", $"{attachment["title_link"]}");
+            _received.Enqueue((Slack, new($"{attachment["title"]}", $"{attachment["text"]}", $"{attachment["title_link"]}")));
         }
         else
         {
@@ -100,7 +106,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
             _pages.Enqueue(notification);
         }
 
-        _latest[PagerDuty] = notification;
+        _received.Enqueue((PagerDuty, notification));
     }
 
     private async Task ReceiveMailAsync(ConnectionContext connection)
@@ -118,7 +124,7 @@ internal sealed partial class NotificationInbox : IAsyncDisposable
                     mail.Append(line).Append('\n');
                 }
 
-                _latest[Email] = ParseMail(mail.ToString());
+                _received.Enqueue((Email, ParseMail(mail.ToString())));
             }
 
             await ReplyAsync(command == "QUIT" ? 221 : 250);

@@ -15,7 +15,10 @@ public sealed class NotificationTests(ITestOutputHelper output)
     public async Task Slow_disks_send_one_diagnosis_that_names_the_slowest()
     {
         await using var inbox = await NotificationInbox.StartAsync();
-        await using var stack = await StartAsync(new AlertingOptions { Inbox = inbox, ProbeTimeout = "9s" }, testsElections: false);
+
+        // As with the real rules, the alerts fire only after the exporter has measured all disks. A later step is not sent again.
+        var options = new AlertingOptions { Inbox = inbox, ProbeTimeout = "9s", MinForDuration = TimeSpan.FromSeconds(20) };
+        await using var stack = await StartAsync(options, testsElections: false);
         var leader = await stack.Etcd.WaitForLeaderAsync();
         var slowest = await stack.Etcd.GetFollowerAsync();
 
@@ -88,7 +91,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
 
         var line = $"- EtcdWalFsyncSlow: Member {slow.Endpoint}: the slowest WAL fsyncs take up to ";
         var delivery = await Condition.EventuallyAsync(
-            () => Task.FromResult(new Delivery([.. inbox.Latest.Values], stack.Receiver.GetFiring("pager"))),
+            () => Task.FromResult(new Delivery([.. inbox.GetLatest("EtcdWalFsyncSlow").Values], stack.Receiver.GetFiring("pager"))),
             seen => seen.Notifications.Count(notification => notification.Text.Contains(line, StringComparison.Ordinal)) == 3,
             TimeSpan.FromSeconds(120),
             "every channel reports the slow member");
@@ -108,7 +111,7 @@ public sealed class NotificationTests(ITestOutputHelper output)
         AlertingStack stack, NotificationInbox inbox, string diagnosis, string step, params string[] alerts)
     {
         var (notifications, firing) = await Condition.EventuallyAsync(
-            () => Task.FromResult(new Delivery([.. inbox.Latest.Values], stack.Receiver.GetFiring("pager"))),
+            () => Task.FromResult(new Delivery([.. inbox.GetLatest(alerts[0]).Values], stack.Receiver.GetFiring("pager"))),
             seen => seen.Notifications.Count(IsComplete) == 3 && alerts.All(name => seen.Firing.Any(alert => alert.Name == name))
                 && seen.Firing.All(alert => alert.Annotations["diagnosis"] == diagnosis && GetStep(alert).StartsWith(step)),
             TimeSpan.FromSeconds(120),
