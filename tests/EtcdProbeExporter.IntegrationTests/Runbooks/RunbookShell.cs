@@ -58,7 +58,8 @@ internal sealed class RunbookShell : IDisposable
             + @"|logs -l \S+|logs (etcd-\S+ -c etcd|deployment/\S+) (--since \d+m|--previous))",
         ["pidstat"] = @"-d \d+ \d+",
         ["ping"] = @"-M do -s \d+ -c \d+ \S+",
-        ["systemctl"] = @"((start|stop|restart) [\w-]+|daemon-reload)",
+        ["smartctl"] = @"-x \S+",
+        ["systemctl"] = @"((start|stop|restart) [\w-]+|daemon-reload|list-timers)",
 
         // https://www.talos.dev/latest/reference/cli/
         ["talosctl"] = @"etcd remove-member|-n \S+ (logs (etcd|-k \w+)|containers -k|etcd (status|alarm list|snapshot \S+)"
