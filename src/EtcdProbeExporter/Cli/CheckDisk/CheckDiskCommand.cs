@@ -27,7 +27,7 @@ internal sealed class CheckDiskCommand() : CliCommand("check-disk", Output)
         each one. The disk passes if the p99 fdatasync latency is below 10 ms and no
         call takes over 500 ms. A test this short can miss stalls.
 
-        The test writes up to {DiskBenchmark.MaxFileSize >> 20} MiB for up to {DiskBenchmark.MaxDuration.TotalSeconds} seconds, then deletes the file.
+        The test writes up to {DiskBenchmark.MaxFileSize >> 20} MiB over {DiskBenchmark.Duration.TotalSeconds} seconds, then deletes the file.
         It slows down any etcd member that uses the same disk.
 
         Exit codes: 0 disk is fast enough, 1 disk is too slow or a write hung or failed,

@@ -3,8 +3,9 @@ using EtcdProbeExporter.Common.Files;
 namespace EtcdProbeExporter.Cli.CheckDisk;
 
 /// <summary>
-/// Measures a disk by appending and syncing records one at a time, as etcd's WAL does. The test ends when the file reaches
-/// <see cref="MaxFileSize"/> or <see cref="MaxDuration"/> has elapsed. All disk I/O runs on dedicated threads.
+/// Measures a disk by appending and syncing records one at a time, as etcd's WAL does. The records are spread over
+/// <see cref="Duration"/>, because a fast disk would fill the file in two seconds and hide any later stall.
+/// All disk I/O runs on dedicated threads.
 /// </summary>
 internal sealed class DiskBenchmark(string directory, TimeProvider time)
 {
@@ -15,8 +16,11 @@ internal sealed class DiskBenchmark(string directory, TimeProvider time)
 
     public const string FileName = "etcd-probe-exporter.check-disk";
 
-    /// <summary>The time limit. At the recommended maximum latency, it yields 1,500 samples, which is enough for a p99.</summary>
-    public static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(15);
+    /// <summary>The length of the test. At the recommended maximum latency, it yields 1,500 samples, enough for a p99.</summary>
+    public static readonly TimeSpan Duration = TimeSpan.FromSeconds(15);
+
+    /// <summary>The wait while the writes are ahead of schedule. It is far too short for a stall to fit into it.</summary>
+    private static readonly TimeSpan PauseLength = TimeSpan.FromMilliseconds(10);
 
     private SyncedFile? _file;
     private long _startTimestamp;
@@ -30,7 +34,9 @@ internal sealed class DiskBenchmark(string directory, TimeProvider time)
     public int WriteCount => Volatile.Read(ref _writeCount);
 
     /// <summary>The progress of the test, from 0 to 1.</summary>
-    public double Progress => Math.Clamp(Math.Max((double)WriteCount * SyncedFile.RecordSize / MaxFileSize, Elapsed / MaxDuration), 0, 1);
+    public double Progress => Math.Clamp(Elapsed / Duration, 0, 1);
+
+    private bool IsAheadOfSchedule => (long)WriteCount * SyncedFile.RecordSize > Progress * MaxFileSize;
 
     private TimeSpan Elapsed => time.GetElapsedTime(Volatile.Read(ref _startTimestamp));
 
@@ -52,15 +58,23 @@ internal sealed class DiskBenchmark(string directory, TimeProvider time)
         {
             using var file = _file!;
             var fsyncDurations = new List<TimeSpan>();
-            while (!file.IsFull && Elapsed < MaxDuration)
+            var writeTime = TimeSpan.Zero;
+            while (!file.IsFull && Elapsed < Duration)
             {
                 cancellationToken.ThrowIfCancellationRequested();
+                if (IsAheadOfSchedule)
+                {
+                    Task.Delay(PauseLength, time, cancellationToken).GetAwaiter().GetResult();
+                    continue;
+                }
+
                 Volatile.Write(ref _lastWriteTimestamp, time.GetTimestamp());
                 fsyncDurations.Add(file.Append());
+                writeTime += PendingDuration;
                 Volatile.Write(ref _writeCount, fsyncDurations.Count);
             }
 
-            return new DiskMeasurement(fsyncDurations, Elapsed, DiskSpace.FromDirectory(directory));
+            return new DiskMeasurement(fsyncDurations, Elapsed, writeTime, DiskSpace.FromDirectory(directory));
         });
     }
 
@@ -69,5 +83,10 @@ internal sealed class DiskBenchmark(string directory, TimeProvider time)
 }
 
 /// <param name="FsyncDurations">The duration of each fdatasync.</param>
+/// <param name="WriteTime">The part of the test that was spent writing and syncing.</param>
 /// <param name="Space">The disk space, measured while the test file still exists.</param>
-internal sealed record DiskMeasurement(IReadOnlyList<TimeSpan> FsyncDurations, TimeSpan Duration, DiskSpace Space);
+internal sealed record DiskMeasurement(IReadOnlyList<TimeSpan> FsyncDurations, TimeSpan Duration, TimeSpan WriteTime, DiskSpace Space)
+{
+    /// <summary>The rate that the disk achieves without the test's pauses.</summary>
+    public double WritesPerSecond => FsyncDurations.Count / WriteTime.TotalSeconds;
+}

@@ -14,7 +14,7 @@ internal static class DiskReportFormatter
     /// <summary>Formats the warning that is printed before the test starts.</summary>
     public static string FormatNotice(string directory) => Wrap(
         $"Writing up to {DisplayFormat.FormatBytes(DiskBenchmark.MaxFileSize)} to the temporary file {QuotedText.QuoteIfNeeded(Path.Combine(directory, DiskBenchmark.FileName))}. "
-            + $"The test takes up to {DisplayFormat.FormatDuration(DiskBenchmark.MaxDuration)} and slows down any etcd member on this disk.",
+            + $"The test takes {DisplayFormat.FormatDuration(DiskBenchmark.Duration)} and slows down any etcd member on this disk.",
         HelpText.Width);
 
     /// <summary>Formats the progress line.</summary>
@@ -34,7 +34,7 @@ internal static class DiskReportFormatter
             p99     {DisplayFormat.FormatLatency(assessment.P99)}
             max     {DisplayFormat.FormatLatency(assessment.Max)}
             stalls  {assessment.Stalls} over {DisplayFormat.FormatLatency(DiskAssessment.StallLength)}
-            writes  {measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds:0} per second (sequential)
+            writes  {measurement.WritesPerSecond:0} per second (sequential)
             space   {DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free
 
             """ + inodesLine;
@@ -84,7 +84,7 @@ internal static class DiskReportFormatter
         ["stalls"] = assessment.Stalls,
         ["recommended_seconds"] = LatencyLimits.RecommendedFsync.TotalSeconds,
         ["writes"] = measurement.FsyncDurations.Count,
-        ["writes_per_second"] = Math.Round(measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds, 1),
+        ["writes_per_second"] = Math.Round(measurement.WritesPerSecond, 1),
         ["free_bytes"] = measurement.Space.FreeBytes,
         ["size_bytes"] = measurement.Space.TotalBytes,
         ["free_inodes"] = measurement.Space.Inodes?.Free, // Null if the file system has no inode limit or does not report it.

@@ -30,7 +30,7 @@ public sealed class DiskAssessmentTests
     [InlineData(50, "too slow")]
     public void Report_starts_with_the_conclusion_and_fits_80_columns(int slow, string conclusion)
     {
-        var measurement = new DiskMeasurement([.. CreateLatencies(100, slow, 12)], TimeSpan.FromSeconds(2), Space);
+        var measurement = CreateMeasurement(CreateLatencies(100, slow, 12));
 
         var text =
             DiskReportFormatter.FormatText("/var/lib/etcd", DiskAssessment.FromLatencies(measurement.FsyncDurations), measurement, 80);
@@ -49,7 +49,7 @@ public sealed class DiskAssessmentTests
     [InlineData(60, false, "stalled 60 times")] // The p99 is too high as well.
     public void Disk_passes_only_without_stalls(int stalls, bool isFastEnough, string expected)
     {
-        var measurement = new DiskMeasurement([.. CreateLatencies(5000, stalls, 2950)], TimeSpan.FromSeconds(15), Space);
+        var measurement = CreateMeasurement(CreateLatencies(5000, stalls, 2950));
 
         var assessment = DiskAssessment.FromLatencies(measurement.FsyncDurations);
 
@@ -61,11 +61,14 @@ public sealed class DiskAssessmentTests
     [Fact]
     public void Report_omits_inodes_if_the_file_system_has_no_limit()
     {
-        var measurement = new DiskMeasurement([.. CreateLatencies(1, 1, 1)], TimeSpan.FromSeconds(1), Space with { Inodes = null });
+        var measurement = CreateMeasurement(CreateLatencies(1, 1, 1)) with { Space = Space with { Inodes = null } };
 
         DiskReportFormatter.FormatText("/a", DiskAssessment.FromLatencies(measurement.FsyncDurations), measurement, 80).Should()
             .EndWith(" free\n").And.NotContain("inodes");
     }
+
+    private static DiskMeasurement CreateMeasurement(IEnumerable<TimeSpan> latencies) =>
+        new([.. latencies], Duration: TimeSpan.FromSeconds(15), WriteTime: TimeSpan.FromSeconds(2), Space);
 
     private static IEnumerable<TimeSpan> CreateLatencies(int writes, int slow, double milliseconds) =>
         Enumerable.Range(0, writes).Select(i => TimeSpan.FromMilliseconds(i < slow ? milliseconds : 1));
