@@ -87,6 +87,19 @@ require_dotnet() {
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 }
 
+# require_commit COMMIT: fails unless this copy of the repository has COMMIT.
+require_commit() {
+  git -C "$root" cat-file -e "$1^{commit}" 2>/dev/null \
+    || die "this copy lacks commit $1; fetch the history, or correct eng/release/releases.txt (see 'Git history' in docs/testing.md)"
+}
+
+# read_previous_release: sets old_version and old_revision.
+read_previous_release() {
+  # shellcheck disable=SC2034 # The caller uses old_version.
+  read -r old_version old_revision < <(grep '^[0-9]' "$root/eng/release/releases.txt" | tr -d '\r' | tail -n 1)
+  require_commit "$old_revision"
+}
+
 # free_port PREFERRED: prints the first unused port from PREFERRED, in steps of 10. Callers stay below the ephemeral range (32768).
 free_port() {
   local port=$1

@@ -9,8 +9,8 @@ set -euo pipefail
 out=$root/artifacts/packages-$1
 # eng/package.sh writes the checksums last.
 [ ! -s "$out/sha256sums.txt" ] || exit 0
-commit=$(git -C "$root" rev-parse --verify --quiet "$1^{commit}") \
-  || die "revision $1 is not in this clone, which is shallow or has other commit IDs; see 'Git history' in docs/testing.md"
+require_commit "$1"
+commit=$(git -C "$root" rev-parse "$1^{commit}")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Installs, runs, upgrades and removes the packages from eng/package.sh, probing a real etcd cluster with each. The binary archive and the
 # Debian package are installed in a temporary overlay of this system without .NET or the checkout. A real Prometheus scrapes them with
-# TLS and basic auth. The upgrades start from the 1.5.0 packages, which the first run builds from the Git history. Requires root and Debian.
+# TLS and basic auth. The upgrades start from the previous release in releases.txt, which the first run builds from the Git history.
+# Requires root and Debian.
 #   ./eng/release/test-packages.sh [DIR]     test the packages in DIR (default: build them first)
 set -euo pipefail
 . "$(dirname "$0")/../lib.sh"
@@ -18,9 +19,9 @@ PATH=$root/artifacts/helm:$PATH
 name=etcd-probe-exporter
 version=$("$root/eng/release/version.sh")
 architecture=$(dpkg --print-architecture)
-old_revision=f9b989fa old_version=1.5.0
+read_previous_release
 old_packages=$root/artifacts/packages-$old_revision
-"$root/eng/release/package-revision.sh" $old_revision
+"$root/eng/release/package-revision.sh" "$old_revision"
 work=$(mktemp -d)
 mount -t tmpfs tmpfs "$work"
 pids=()
@@ -278,7 +279,7 @@ read_incident() {
   [ -n "$incident" ]
 }
 record_incident() {
-  check_plain_scrape $old_version
+  check_plain_scrape "$old_version"
   eventually "$work/exporter.log" read_incident
   old_incident=$incident
 }

@@ -16,7 +16,7 @@ internal sealed partial class ScrapeTarget(string name, string address, int posi
     /// </summary>
     public static readonly HashSet<string> RuleMetrics =
     [
-        .. ReleasedRules.Revisions.SelectMany(ReleasedRules.Read).Select(file => file.Content)
+        .. EarlierRelease.All.Where(release => release.IsStable).SelectMany(release => release.ReadRules()).Select(file => file.Content)
             .Concat(Directory.GetFiles(RuleFiles.RulesDirectory, "*.rules.yml").Select(File.ReadAllText))
             .SelectMany(rules => Regex.Matches(rules, @"\w+").Select(word => word.Value)),
     ];

@@ -46,6 +46,25 @@ public sealed class PageGroupingTests
             "--set=etcd.distribution=kubeadm",
         ]));
 
+    /// <summary>The routes are copied by hand, so they can be older than the rules.</summary>
+    [HistoryTheory("prometheus-alertmanager")]
+    [InlineData("rules/alertmanager.yml")]
+    [InlineData("deploy/helm/examples/kube-prometheus-stack.yaml")]
+    public async Task Outages_ring_with_the_route_of_the_previous_release_while_a_disk_page_is_open(string file)
+    {
+        await using var inbox = await NotificationInbox.StartAsync();
+        var configuration = CreateConfiguration(EarlierRelease.Previous.ReadFile(file), inbox);
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(configuration);
+        await PostAsync(alertmanager, Slowness, "critical");
+        await WaitForPagesAsync(inbox, 1);
+
+        await PostAsync(alertmanager, Outages, "critical");
+
+        var pages = await WaitForPagesAsync(inbox, 2);
+        pages[1].Text.Trim().Split(' ').Should().BeSubsetOf(Outages);
+        (await GetGroupsAsync(alertmanager, "pager")).Should().BeEquivalentTo<string[]>([Slowness, Outages]);
+    }
+
     [Fact]
     [Trait("Run", "quick")]
     public void Only_the_pages_about_slowness_are_held() => RuleFiles.Alerts.Concat(RuleFiles.ReadFile(RuleFiles.MinimalRulesPath))

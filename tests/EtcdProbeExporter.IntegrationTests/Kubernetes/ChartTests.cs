@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Harness.Kubernetes;
-using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Kubernetes;
@@ -13,60 +12,25 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
     private const string Registry = "--set=image.registry=registry.example.com";
     private const string NoMonitoring = "--set=prometheusRule.enabled=false,dashboards.enabled=false";
 
-    // The released revisions whose charts have the version 0.1.0.
-    private const string OlderRevision = "6c38578";
-    private const string NewerRevision = "766ca31f";
-
-    private const string FirstStableRevision = "db5184d9";
-    private const string SecondStableRevision = "15a70532";
-    private const string ThirdStableRevision = "f4a12430";
-    private const string FourthStableRevision = "21e9f8f0";
-    private const string FifthStableRevision = "52f5758d";
-    private const string SixthStableRevision = "f9b989fa";
-    private const string PreviousRevision = "af72ea46";
+    // Both of these charts have the version 0.1.0.
+    private static readonly EarlierRelease FirstRelease = EarlierRelease.All[0];
+    private static readonly EarlierRelease SecondRelease = EarlierRelease.All[1];
 
     private static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
+    public static TheoryData<string> ReleasedVersions { get; } = [.. EarlierRelease.All.Select(release => release.Version).Distinct()];
+
     private KubeApiServer Api => cluster.Server;
-
-    [ReleasedChartFact(NewerRevision)]
-    public Task Every_workload_of_the_last_0_1_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(NewerRevision, "0.1.0");
-
-    [ReleasedChartFact(FirstStableRevision)]
-    public Task Every_workload_of_the_1_0_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(FirstStableRevision, "1.0.0");
-
-    [ReleasedChartFact(SecondStableRevision)]
-    public Task Every_workload_of_the_1_1_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(SecondStableRevision, "1.1.0");
-
-    [ReleasedChartFact(ThirdStableRevision)]
-    public Task Every_workload_of_the_1_2_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(ThirdStableRevision, "1.2.0");
-
-    [ReleasedChartFact(FourthStableRevision)]
-    public Task Every_workload_of_the_1_3_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(FourthStableRevision, "1.3.0");
-
-    [ReleasedChartFact(FifthStableRevision)]
-    public Task Every_workload_of_the_1_4_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(FifthStableRevision, "1.4.0");
-
-    [ReleasedChartFact(SixthStableRevision)]
-    public Task Every_workload_of_the_1_5_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(SixthStableRevision, "1.5.0");
-
-    [ReleasedChartFact(PreviousRevision)]
-    public Task Every_workload_of_the_1_6_0_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values() =>
-        UpgradeEveryWorkloadAsync(PreviousRevision, "1.6.0");
 
     /// <summary>
     /// The API server rejects an upgrade that changes a selector or a claim template, so neither may depend on the version. With
     /// --reuse-values, Helm renders the new templates with the old chart's defaults.
     /// </summary>
-    private async Task UpgradeEveryWorkloadAsync(string revision, string version)
+    [ReleasedChartTheory]
+    [MemberData(nameof(ReleasedVersions))]
+    public async Task Every_workload_of_a_released_chart_upgrades_in_place_to_the_current_image_and_keeps_its_values(string version)
     {
+        var earlier = EarlierRelease.All.Last(release => release.Version == version);
         const string Clusters =
             """--set-json=config={"clusters":[{"name":"kept","endpoints":"a:2379"},{"name":"b","endpoints":"b:2379"}]}""";
         var image = $"registry.example.com/etcd-probe-exporter:{BuildInformation.Current.Version}";
@@ -77,9 +41,9 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
             ("statefulsets", [Clusters, "--set=shards=2,journal.enabled=true", NoMonitoring]),
         })
         {
-            var name = $"{type}-{revision}";
+            var name = $"{type}-{earlier.Commit}";
             await Api.CreateNamespaceAsync(name, "privileged");
-            await InstallChartAsync(revision, "probe", name, values);
+            await InstallChartAsync(earlier, "probe", name, values);
             await Api.WaitForPodAsync(name, $"registry.example.com/etcd-probe-exporter:{version}");
             var before = await GetIdentitiesAsync(name);
 
@@ -94,12 +58,12 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         }
     }
 
-    [ReleasedChartFact(OlderRevision)]
+    [ReleasedChartFact]
     public async Task DaemonSet_upgrades_from_the_released_chart_rolls_back_and_uninstalls()
     {
         const string Release = "etcd-monitoring-for-the-production-cluster"; // The released chart cuts this name at 40 characters.
         await Api.CreateNamespaceAsync("nodes", "privileged");
-        await InstallChartAsync(OlderRevision, Release, "nodes", "--set=etcd.distribution=kubeadm,etcd.probe.interval=10s");
+        await InstallChartAsync(FirstRelease, Release, "nodes", "--set=etcd.distribution=kubeadm,etcd.probe.interval=10s");
         await Api.WaitForPodAsync("nodes", "\"mountPath\":\"/pki\"");
         var before = await GetIdentitiesAsync("nodes");
 
@@ -119,11 +83,11 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         await UninstallAsync("nodes", Release, Release + "-2");
     }
 
-    [ReleasedChartFact(OlderRevision)]
+    [ReleasedChartFact]
     public async Task Deployment_upgrades_from_the_released_chart_to_all_optional_values_at_the_restricted_level()
     {
         await Api.CreateNamespaceAsync("restricted", "restricted");
-        await InstallChartAsync(OlderRevision, "probe", "restricted", "--set=etcd.endpoints=https://10.90.4.97:2379", NoMonitoring);
+        await InstallChartAsync(FirstRelease, "probe", "restricted", "--set=etcd.endpoints=https://10.90.4.97:2379", NoMonitoring);
         await Api.WaitForPodAsync("restricted", "etcd-probe-exporter");
 
         await HelmAsync(
@@ -135,12 +99,12 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         await UninstallAsync("restricted", "probe");
     }
 
-    [ReleasedChartFact(OlderRevision)]
+    [ReleasedChartFact]
     public async Task Upgrade_keeps_an_installed_watchdog_unless_a_value_disables_it()
     {
         const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
         await Api.CreateNamespaceAsync("watchdog", "restricted");
-        await InstallChartAsync(OlderRevision, "probe", "watchdog", Endpoints);
+        await InstallChartAsync(FirstRelease, "probe", "watchdog", Endpoints);
 
         (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints)).Should().BeTrue("the values are unchanged");
         (await UpgradeHasWatchdogAsync("watchdog")).Should().BeTrue("a second upgrade keeps it too");
@@ -149,12 +113,12 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         (await UpgradeHasWatchdogAsync("watchdog", Registry, Endpoints, "--set=prometheusRule.watchdog=false")).Should().BeFalse();
     }
 
-    [ReleasedChartFact(NewerRevision)]
+    [ReleasedChartFact]
     public async Task Upgrade_adds_a_watchdog_only_if_a_value_enables_it()
     {
         const string Endpoints = "--set=etcd.endpoints=a:2379,dashboards.enabled=false";
         await Api.CreateNamespaceAsync("no-watchdog", "restricted");
-        await InstallChartAsync(NewerRevision, "probe", "no-watchdog", Endpoints);
+        await InstallChartAsync(SecondRelease, "probe", "no-watchdog", Endpoints);
 
         (await UpgradeHasWatchdogAsync("no-watchdog")).Should().BeFalse();
         (await UpgradeHasWatchdogAsync("no-watchdog", "--reuse-values", "--set=prometheusRule.watchdog=true")).Should().BeTrue();
@@ -254,14 +218,13 @@ public sealed class ChartTests(ChartCluster cluster) : IClassFixture<ChartCluste
         return rules.Single().ToJsonString().Contains("\"alert\":\"EtcdProbeWatchdog\"", StringComparison.Ordinal);
     }
 
-    private async Task InstallChartAsync(string revision, string release, string namespaceName, params string[] values)
+    private async Task InstallChartAsync(EarlierRelease earlier, string release, string namespaceName, params string[] values)
     {
         var directory = Directory.CreateTempSubdirectory("etcd-probe-chart-");
         try
         {
             var archive = Path.Combine(directory.FullName, "chart.tgz");
-            var tree = ReleasedChartFactAttribute.GetTree(revision);
-            await RunningProcess.RunAsync("git", ["-C", Repository.Root, "archive", "--prefix=chart/", "--output", archive, tree]);
+            earlier.WriteChart(archive);
             await HelmAsync(namespaceName, ["install", release, archive, Registry, .. values]);
         }
         finally

@@ -18,8 +18,6 @@ namespace EtcdProbeExporter.IntegrationTests.Rules;
 [Trait("Bound", "cpu")]
 public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache cache) : IClassFixture<ReplayCache>, IDisposable
 {
-    private const string PreviousRelease = "af72ea46";
-
     /// <summary>The metrics that older exporters lack.</summary>
     private static readonly Dictionary<string, string> NewerMetrics = new()
     {
@@ -69,6 +67,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
+    [Trait("Variants", "yes")]
     public async Task Scenario_has_the_same_result_in_other_deployments(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
@@ -128,12 +127,13 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         }
     }
 
-    [ReleasedRulesTheory(PreviousRelease)]
+    [HistoryTheory(Tools.NewestPromtool)]
     [MemberData(nameof(Scenarios))]
+    [Trait("Variants", "yes")]
     public async Task Rules_of_the_previous_release_still_page_for_outages_only_and_never_sooner(string scenario)
     {
         var row = ScorecardRow.Get(scenario);
-        foreach (var (name, content) in ReleasedRules.Read(PreviousRelease))
+        foreach (var (name, content) in EarlierRelease.Previous.ReadRules())
         {
             await File.WriteAllTextAsync(Path.Combine(_directory.FullName, name), content);
         }

@@ -14,6 +14,7 @@ public sealed class PromtoolVariantTests
 
     [ToolTheory(Tools.NewestPromtool)]
     [MemberData(nameof(TestFiles))]
+    [Trait("Variants", "yes")]
     public async Task Rule_tests_pass_in_other_deployments(string file)
     {
         var allVariants = Environment.GetEnvironmentVariable("RULE_TEST_VARIANTS") == "all";

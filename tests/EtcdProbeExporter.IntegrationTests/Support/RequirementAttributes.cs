@@ -41,23 +41,36 @@ public sealed class NodeFactAttribute(params string[] requirements) : RootFactAt
 /// <summary>A fact that also needs etcd and the Kubernetes binaries.</summary>
 public class KubernetesFactAttribute(params string[] requirements) : EtcdFactAttribute([Requirements.Kubernetes, .. requirements]);
 
-/// <summary>A fact that needs Kubernetes and the chart of a released revision, which it takes from the Git history.</summary>
-public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
+/// <summary>A fact that also needs the commit of each <see cref="EarlierRelease"/>.</summary>
+public sealed class HistoryFactAttribute : ToolFactAttribute
 {
-    public ReleasedChartFactAttribute(string revision)
-        : base("git") => Skip ??= ExceptInCi(
-        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", GetTree(revision)) ? null : "needs the original history");
-
-    /// <summary>Returns the name of the Git tree that holds the chart of a revision.</summary>
-    public static string GetTree(string revision) => $"{revision}:deploy/helm/etcd-probe-exporter";
+    public HistoryFactAttribute(params string[] requirements)
+        : base(["git", .. requirements])
+    {
+        if (Skip is null && Tools.Find("git") is not null)
+        {
+            var errors = EarlierRelease.All.Select(release => release.FindHistoryError());
+            Skip = ExceptInCi(errors.FirstOrDefault(error => error is not null));
+        }
+    }
 }
 
-/// <summary>A theory that needs promtool and the rules of a released revision, which it takes from the Git history.</summary>
-public sealed class ReleasedRulesTheoryAttribute : ToolTheoryAttribute
+/// <summary>The theory that corresponds to <see cref="HistoryFactAttribute"/>.</summary>
+public sealed class HistoryTheoryAttribute : ToolTheoryAttribute
 {
-    public ReleasedRulesTheoryAttribute(string revision)
-        : base(Tools.NewestPromtool, "git") => Skip ??= ToolFactAttribute.ExceptInCi(
-        Requirements.Succeeds("git", "-C", Repository.Root, "cat-file", "-e", $"{revision}:rules") ? null : "needs the original history");
+    public HistoryTheoryAttribute(params string[] requirements) => Skip = new HistoryFactAttribute(requirements).Skip;
+}
+
+/// <summary>A fact that needs Kubernetes and the charts of earlier releases.</summary>
+public sealed class ReleasedChartFactAttribute : KubernetesFactAttribute
+{
+    public ReleasedChartFactAttribute() => Skip ??= new HistoryFactAttribute().Skip;
+}
+
+/// <summary>The theory that corresponds to <see cref="ReleasedChartFactAttribute"/>.</summary>
+public sealed class ReleasedChartTheoryAttribute : ToolTheoryAttribute
+{
+    public ReleasedChartTheoryAttribute() => Skip = new ReleasedChartFactAttribute().Skip;
 }
 
 /// <summary>A measurement on a kubeadm cluster that takes minutes and runs only with <c>MEASURE=1</c>.</summary>
