@@ -1,0 +1,117 @@
+#!/usr/bin/env bash
+# Runs the tests, trials and benchmarks that a release needs in addition to .ci/run, and prints one line for each step. It takes about
+# two hours on two otherwise idle cores. Requires root, Debian 12, podman, the Git history, and go or ETCD_PROBE_PEER (eng/benchmark.sh).
+#   ./eng/release/verify.sh
+# Run it again after an interruption or a fix. It skips a finished step unless a commit has changed the files that the step tests.
+# The logs go to artifacts/release, where deleting STEP.done repeats a step. The trials update their figures in the docs.
+set -euo pipefail
+. "$(dirname "$0")/../lib.sh"
+
+[ $# = 0 ] || die "usage: $0"
+[ "$(id -u)" = 0 ] || die "root is required to install the packages and to inject network faults"
+command -v podman >/dev/null || die "install podman, which the image test needs"
+command -v "${ETCD_PROBE_PEER:-go}" >/dev/null || die "install go or set ETCD_PROBE_PEER, which the benchmarks need"
+require_dotnet
+cd "$root"
+read_previous_release
+version=$(eng/release/version.sh)
+eng/release/release.sh check "v$version"
+
+product=(src rules 'Directory.*.props')
+packaging=(deploy grafana Dockerfile eng/package.sh eng/publish.sh)
+[ -z "$(git status --porcelain -- "${product[@]}" "${packaging[@]}")" ] || die "commit your changes first, because results name a commit"
+
+out=$root/artifacts/release
+binary=$out/etcd-probe-exporter-$version.linux-$(dpkg --print-architecture)/etcd-probe-exporter
+mkdir -p "$out"
+export CI=true # A test fails instead of being skipped.
+
+# The revision determines the seeds, so that changed code faces new trials, and a resumed run keeps its first attempts.
+revision=$(git log -1 --format=%H -- src rules)
+seed=$((16#${revision:0:4}))
+
+run_build() {
+  eng/tools/install-test-tools.sh --all 3.4 3.6 3.7
+  dotnet build EtcdProbeExporter.sln -c Release -v quiet -p:RunAnalyzers=false
+}
+
+run_rule_variants() {
+  TEST_ALL=true RULE_TEST_VARIANTS=all dotnet test tests/EtcdProbeExporter.IntegrationTests -c Release --no-build \
+    --filter Variants=yes --logger 'console;verbosity=normal' -- RunConfiguration.TreatNoTestsAsError=true
+}
+
+run_packages() {
+  rm -rf "$out/packages"
+  eng/package.sh "$out/packages"
+  eng/release/test-packages.sh "$out/packages"
+  tar -xf "$out/packages/$(basename "$(dirname "$binary")").tar.gz" -C "$out" # The later steps run this binary.
+}
+
+run_image() { eng/release/test-image.sh; }
+
+# .ci/run has time for only the quick tests on this release.
+run_etcd_3_6() { EXPORTER_PROGRAM=$binary eng/test.sh --release 3.6; }
+
+# Without --default-signal, a background job would ignore Ctrl+C.
+fault_injection() {
+  env --default-signal=INT FAULT_INJECTION_SKIP_BUILD=1 EXPORTER_PROGRAM="$binary" \
+    eng/fault-injection.sh --results "$out/trials-${revision:0:8}" "$@"
+}
+
+# Exit code 1 means that a trial missed. That is a result to publish, so it does not stop the run.
+measure_accuracy() { fault_injection --minutes 20 "$@" || [ $? = 1 ]; }
+
+run_fault_trials() {
+  local code=0
+  measure_accuracy --seed $((seed + 1)) --no-heavy --units 6 --remediation >"$out/remediation.log" &
+  measure_accuracy --seed $seed --no-heavy --units 6 || code=$?
+  wait $!
+  [ $code = 0 ]
+  fault_injection --write
+}
+
+run_degradation_trials() {
+  measure_accuracy --seed $((seed + 2)) --degradation
+  fault_injection --degradation --write
+}
+
+# These are the sizes that docs/performance.md publishes.
+run_benchmarks() { BENCHMARK_FLEETS=3:5s BENCHMARK_FROZEN='167 333' eng/benchmark.sh; }
+
+run_probe_cost() { eng/measure-probe-cost.sh "$binary" --probe.interval=15s; }
+
+# step NAME [PATH...]: calls run_NAME, unless it has finished with the same content of each PATH. A step without a PATH always runs.
+step() {
+  local name=$1 started=$SECONDS inputs code
+  shift
+  inputs=$(git ls-files --stage -- "$@" | sha256sum)
+  printf '%-20s' "$name"
+  if [ $# -gt 0 ] && grep -qsxF "$inputs" "$out/$name.done"; then
+    echo "done earlier"
+    return
+  fi
+
+  rm -f "$out/$name.done"
+  # Bash ignores errexit inside a condition, so the exit code is tested afterward.
+  set +e
+  (set -e; "run_$name") >"$out/$name.log" 2>&1
+  code=$?
+  set -e
+  if [ $code != 0 ]; then
+    echo "FAILED; see $out/$name.log"
+    exit 1
+  fi
+  echo "$inputs" >"$out/$name.done"
+  echo "done in $(((SECONDS - started + 59) / 60)) min"
+}
+
+step build
+step rule_variants 'rules/*.rules.yml' rules/tests tests/recordings
+step packages "${product[@]}" "${packaging[@]}"
+step image "${product[@]}" "${packaging[@]}"
+step etcd_3_6 "${product[@]}"
+step fault_trials "${product[@]}"
+step degradation_trials "${product[@]}"
+step benchmarks "${product[@]}"
+step probe_cost "${product[@]}"
+echo "All steps are done for $version. Read the trials' misses and the benchmarks in $out, and publish the figures."
