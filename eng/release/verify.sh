@@ -4,6 +4,7 @@
 #   ./eng/release/verify.sh
 # Run it again after an interruption or a fix. It skips a finished step unless a commit has changed the files that the step tests.
 # The logs go to artifacts/release, where deleting STEP.done repeats a step. The trials update their figures in the docs.
+# If this machine cannot download etcd 3.6, 3.7 and kine, provide them in ETCD_RELEASES (docs/testing.md).
 set -euo pipefail
 . "$(dirname "$0")/../lib.sh"
 
@@ -16,8 +17,10 @@ cd "$root"
 read_previous_release
 version=$(eng/release/version.sh)
 eng/release/release.sh check "v$version"
+previous=$(sed -n 's/^## //p' CHANGELOG.md | sed -n 2p)
+[ "$old_version" = "$previous" ] || die "add the previous release, $previous, to the end of eng/release/releases.txt"
 
-product=(src rules 'Directory.*.props')
+product=(src rules 'Directory.*.props' global.json)
 packaging=(deploy grafana Dockerfile eng/package.sh eng/publish.sh)
 [ -z "$(git status --porcelain -- "${product[@]}" "${packaging[@]}")" ] || die "commit your changes first, because results name a commit"
 
@@ -27,7 +30,7 @@ mkdir -p "$out"
 export CI=true # A test fails instead of being skipped.
 
 # The revision determines the seeds, so that changed code faces new trials, and a resumed run keeps its first attempts.
-revision=$(git log -1 --format=%H -- src rules)
+revision=$(git log -1 --format=%H -- "${product[@]}")
 seed=$((16#${revision:0:4}))
 
 run_build() {
@@ -67,12 +70,14 @@ run_fault_trials() {
   measure_accuracy --seed $seed --no-heavy --units 6 || code=$?
   wait $!
   [ $code = 0 ]
-  fault_injection --write
+  fault_injection --write | tee "$out/fault-figures.md"
+  grep -q 'were misclassified' "$out/fault-figures.md" || die "no fault-injection trial was conclusive"
+  grep -q 'harmful step' "$out/fault-figures.md" || die "no remediation trial was conclusive; see $out/remediation.log"
 }
 
 run_degradation_trials() {
   measure_accuracy --seed $((seed + 2)) --degradation
-  fault_injection --degradation --write
+  fault_injection --degradation --write | tee "$out/degradation-figures.md"
 }
 
 # These are the sizes that docs/performance.md publishes.
@@ -114,4 +119,7 @@ step fault_trials "${product[@]}"
 step degradation_trials "${product[@]}"
 step benchmarks "${product[@]}"
 step probe_cost "${product[@]}"
+
+echo
+grep -hoP '\*\*\K[^*]+(?=\*\*)' "$out"/{fault,degradation}-figures.md # The totals are in bold.
 echo "All steps are done for $version. Read the trials' misses and the benchmarks in $out, and publish the figures."
