@@ -9,6 +9,7 @@
 # BENCHMARK_TURNS    number of runs per binary (default: 3)
 # BENCHMARK_SECONDS  duration of the latency and CPU measurement in each run (default: 20)
 # BENCHMARK_FLAGS    additional exporter flags (default: none)
+# EXPORTER_PROGRAM   absolute path of a native binary to measure instead of the working tree (default: none)
 # ETCD_PROBE_PEER    path of the Go prober's binary; empty skips the comparison (default: built from source if go is on PATH)
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -43,9 +44,13 @@ for revision; do
   "$work/$revision.source/eng/publish.sh" "$work/$revision"
   exporters+=("$work/$revision/etcd-probe-exporter")
 done
-eng/publish.sh "$work/now"
+if [ -n "${EXPORTER_PROGRAM:-}" ]; then
+  install -D "$EXPORTER_PROGRAM" "$work/now/etcd-probe-exporter"
+else
+  eng/publish.sh "$work/now"
+fi
 exporters+=("$work/now/etcd-probe-exporter")
-dotnet build tests/EtcdProbeExporter.Benchmarks -c Release -v quiet
+dotnet build tests/EtcdProbeExporter.Benchmarks -c Release -v quiet -p:RunAnalyzers=false
 dotnet build-server shutdown >/dev/null 2>&1 || true
 benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net10.0/EtcdProbeExporter.Benchmarks.dll
 

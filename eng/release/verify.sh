@@ -81,7 +81,7 @@ run_degradation_trials() {
 }
 
 # These are the sizes that docs/performance.md publishes.
-run_benchmarks() { BENCHMARK_FLEETS=3:5s BENCHMARK_FROZEN='167 333' eng/benchmark.sh; }
+run_benchmarks() { EXPORTER_PROGRAM=$binary BENCHMARK_FLEETS=3:5s BENCHMARK_FROZEN='167 333' eng/benchmark.sh; }
 
 run_probe_cost() { eng/measure-probe-cost.sh "$binary" --probe.interval=15s; }
 
