@@ -21,6 +21,7 @@ previous=$(sed -n 's/^## //p' CHANGELOG.md | sed -n 2p)
 [ "$old_version" = "$previous" ] || die "add the previous release, $previous, to the end of eng/release/releases.txt"
 
 product=(src rules 'Directory.*.props' global.json)
+rule_inputs=('rules/*.rules.yml' rules/tests tests/recordings eng/release/releases.txt)
 packaging=(deploy grafana Dockerfile eng/package.sh eng/publish.sh)
 [ -z "$(git status --porcelain -- "${product[@]}" "${packaging[@]}")" ] || die "commit your changes first, because results name a commit"
 
@@ -33,14 +34,22 @@ export CI=true # A test fails instead of being skipped.
 revision=$(git log -1 --format=%H -- "${product[@]}")
 seed=$((16#${revision:0:4}))
 
+hash_files() { git ls-files --stage -- "$@" | git hash-object --stdin; }
+
 run_build() {
   eng/tools/install-test-tools.sh --all 3.4 3.6 3.7
   dotnet build EtcdProbeExporter.sln -c Release -v quiet -p:RunAnalyzers=false
 }
 
+# This is the longest step, and its replays are deterministic. It therefore resumes with the tests that have not passed on these rules.
 run_rule_variants() {
-  TEST_ALL=true RULE_TEST_VARIANTS=all dotnet test tests/EtcdProbeExporter.IntegrationTests -c Release --no-build \
-    --filter Variants=yes --logger 'console;verbosity=normal' -- RunConfiguration.TreatNoTestsAsError=true
+  local project=EtcdProbeExporter.IntegrationTests progress exclusions
+  progress=$out/rule_variants-$(hash_files "${rule_inputs[@]}").progress
+  touch "$progress"
+  exclusions=$(sed -nE 's/[()]/\\&/g; s/^  Passed (.+) \[.+\]$/\&DisplayName!=\1/p' "$progress" | tr -d '\n')
+  TEST_ALL=true RULE_TEST_VARIANTS=all dotnet test "tests/$project/bin/Release/net10.0/$project.dll" --filter "Variants=yes$exclusions" \
+    --logger 'console;verbosity=normal' -- RunConfiguration.TreatNoTestsAsError=true | tee -a "$progress"
+  rm "$progress"
 }
 
 run_packages() {
@@ -89,7 +98,7 @@ run_probe_cost() { eng/measure-probe-cost.sh "$binary" --probe.interval=15s; }
 step() {
   local name=$1 started=$SECONDS inputs code
   shift
-  inputs=$(git ls-files --stage -- "$@" | sha256sum)
+  inputs=$(hash_files "$@")
   printf '%-20s' "$name"
   if [ $# -gt 0 ] && grep -qsxF "$inputs" "$out/$name.done"; then
     echo "done earlier"
@@ -111,7 +120,7 @@ step() {
 }
 
 step build
-step rule_variants 'rules/*.rules.yml' rules/tests tests/recordings
+step rule_variants "${rule_inputs[@]}"
 step packages "${product[@]}" "${packaging[@]}"
 step image "${product[@]}" "${packaging[@]}"
 step etcd_3_6 "${product[@]}"
