@@ -48,6 +48,42 @@ internal sealed class NodeCluster : IAsyncDisposable
     public static Task<NodeCluster> StartWithDefaultsAsync(EtcdRelease release) =>
         CreateAsync(release, async cluster => await (await cluster.AddNodeAsync(NodeLayout.Debian)).StartEtcdAsync());
 
+    /// <summary>
+    /// Starts three members that have the names and URLs of the pods etcd-0 to etcd-2, as in etcd's guide for Kubernetes. The first node
+    /// gets the stand-in for kubectl.
+    /// </summary>
+    /// <param name="advertise">Returns a node's client URLs, if they do not have the name of its pod.</param>
+    public static Task<NodeCluster> StartStatefulSetAsync(Func<SimulatedNode, string>? advertise = null) =>
+        CreateAsync(EtcdRelease.UnderTest, async cluster =>
+        {
+            string[] pods = ["etcd-0", "etcd-1", "etcd-2"];
+            var peers = string.Join(',', pods.Select(pod => $"{pod}=http://{pod}.etcd:2380"));
+            foreach (var pod in pods)
+            {
+                var node = await cluster.AddNodeAsync(NodeLayout.Debian);
+                var clientUrls = advertise?.Invoke(node) ?? $"http://{pod}.etcd:2379";
+                await node.RunAsync(@"printf '%s\n' '10.0.0.1 etcd-0.etcd' '10.0.0.2 etcd-1.etcd' '10.0.0.3 etcd-2.etcd' >/etc/hosts");
+                await node.ConfigureAsync(
+                    ("name", pod), ("initial-cluster", peers),
+                    ("listen-peer-urls", "http://0.0.0.0:2380"), ("initial-advertise-peer-urls", $"http://{pod}.etcd:2380"),
+                    ("listen-client-urls", "http://0.0.0.0:2379"), ("advertise-client-urls", clientUrls));
+
+                // One member can reject a simple token that another has just issued: https://github.com/etcd-io/etcd/issues/18437
+                await node.RunAsync("echo secret >/etc/etcd/jwt.key");
+                await node.ConfigureAsync(("auth-token", "jwt,priv-key=/etc/etcd/jwt.key,sign-method=HS256"), ("bcrypt-cost", "4"));
+            }
+
+            await cluster._nodes[0].RunAsync($"""
+                install '{Repository.Root}/tests/EtcdProbeExporter.Harness/Nodes/kubectl.sh' /run/node/bin/kubectl
+                mkdir /run/node/statefulset
+                cd /run/node/statefulset
+                echo RollingUpdate >strategy
+                echo 3 >updated
+                touch deleted
+                """);
+            await Task.WhenAll(cluster._nodes.Select(node => node.StartEtcdAsync()));
+        });
+
     public async Task<SimulatedNode> AddLearnerAsync(params (string Flag, string Value)[] settings)
     {
         var node = await AddNodeAsync(NodeLayout.Debian);

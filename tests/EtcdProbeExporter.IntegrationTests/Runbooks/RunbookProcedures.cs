@@ -38,6 +38,16 @@ internal static class RunbookProcedures
         block.Contains("STATEFULSET", StringComparison.Ordinal) || block.Contains("$ETCDCTL ", StringComparison.Ordinal)
         || block.StartsWith("ETCDCTL+=", StringComparison.Ordinal));
 
+    public static string ConnectToStatefulSet => Find("Platforms", "HEALTHY_POD=");
+
+    public static string PauseRollingUpdates => Find("MemberWillNotStart", "\"OnDelete\"");
+
+    public static string ReplacePod => Find("MemberWillNotStart", "delete pvc");
+
+    public static string ResumeRollingUpdates => Find("MemberWillNotStart", "\"RollingUpdate\"");
+
+    public static string DisarmStatefulSet => Find("MemberWillNotStart", "alarm disarm");
+
     public static string NameLostMember => Find("MemberWillNotStart", "export LOST_MEMBER");
 
     public static string RemoveLostMember => Find("MemberWillNotStart", "has been removed");
