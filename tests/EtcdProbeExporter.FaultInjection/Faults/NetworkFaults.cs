@@ -17,15 +17,19 @@ internal static class NetworkFaults
     private static readonly FaultAlerts SingleMemberAlerts =
         new([], ["EtcdEndpointWriteStalled", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn", "EtcdLeaseFailing"], []);
 
+    // A member that is cut off from its peers still accepts clients, but has no leader.
+    private static readonly FaultAlerts PeerPartitionAlerts =
+        SingleMemberAlerts with { AllowedPages = [.. SingleMemberAlerts.AllowedPages, "EtcdEndpointNoLeader"] };
+
     private static readonly FaultAlerts UnreachableAlerts = new([], [], ["EtcdEndpointDown"]);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        CreateNamespaceFault("peer partition", 4, PartitionPeersAsync) with { MinMembers = 3, Alerts = SingleMemberAlerts },
+        CreateNamespaceFault("peer partition", 4, PartitionPeersAsync) with { MinMembers = 3, Alerts = PeerPartitionAlerts },
         CreateNamespaceFault("one-way peer partition", 2, s => DropPeerPacketsAsync(s, [BothDirections[s.Random.Next(2)]], "")) with
         {
             MinMembers = 3,
-            Alerts = SingleMemberAlerts,
+            Alerts = PeerPartitionAlerts,
         },
         CreateNamespaceFault("client partition", 4, s => PartitionClientsAsync(s, BothDirections)) with { Alerts = UnreachableAlerts },
         CreateNamespaceFault("one-way client partition", 2, s => PartitionClientsAsync(s, [BothDirections[s.Random.Next(2)]])) with

@@ -78,6 +78,19 @@ public sealed class AlertCheckerTests
         checker.Check(["EtcdClusterReadsFailing"], []).Should().Equal(expectedError.Length > 0 ? [expectedError] : []);
     }
 
+    [Theory]
+    [InlineData("peer partition", "")]
+    [InlineData("one-way peer partition", "")]
+    [InlineData("client packet loss", "alerts: page for EtcdEndpointNoLeader was not expected")]
+    public void Page_for_a_member_without_a_leader_is_allowed_for_a_peer_partition_but_not_for_client_packet_loss(
+        string faultName, string expectedError)
+    {
+        var fault = NetworkFaults.All.Single(f => f.Name == faultName);
+        var checker = new AlertChecker { Faults = [fault.Alerts], Deadline = Seconds(5) };
+
+        checker.Check(["EtcdEndpointNoLeader"], []).Should().Equal(expectedError.Length > 0 ? [expectedError] : []);
+    }
+
     [Fact]
     public void Outage_is_the_longest_gap_between_successful_writes_on_any_endpoint()
     {
