@@ -8,8 +8,8 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace EtcdProbeExporter.Hosting;
 
 /// <summary>
-/// Adds the core to an ASP.NET Core host, which also runs one <see cref="ClusterMetricsService"/> for each cluster. Start reading here.
-/// docs/architecture.md shows a complete host.
+/// Adds the core to an ASP.NET Core host, which also runs one <see cref="ClusterMetricsService"/> for each cluster. CoreHostTests has a
+/// complete host.
 /// </summary>
 internal static class CoreHostingExtensions
 {

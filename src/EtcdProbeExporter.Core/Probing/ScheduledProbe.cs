@@ -77,7 +77,7 @@ internal abstract class ScheduledProbe(OperationState state, TickPace pace, Erro
             return;
         }
 
-        // End publishes an event, for which ProbeCounters counts a failure or observes Duration in etcd_probe_duration_seconds.
+        // End publishes an event, for which ClusterInstruments counts a failure or observes Duration in etcd_probe_duration_seconds.
         if (state.End(result, startedAt, cluster.Time.Now()) is { } recorded)
         {
             OnRecorded(recorded);
