@@ -62,6 +62,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster is no longer monitored and may be down.
       description: >-
@@ -102,6 +103,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeExporterDown
     annotations:
       summary: etcd-probe-exporter is down.
       description: >-
@@ -131,6 +133,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeShardMissing
     annotations:
       summary: etcd-probe-exporter shards are missing.
       description: >-
@@ -157,6 +160,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeShardsDisagree
     annotations:
       summary: etcd-probe-exporter shards disagree on the number of shards.
       description: >-
@@ -184,6 +188,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeStale
     annotations:
       summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
       description: >-
@@ -206,6 +211,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeInternalError
     annotations:
       summary: etcd-probe-exporter is reporting internal errors.
       description: >-
@@ -224,6 +230,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeConfigRefused
     annotations:
       summary: etcd-probe-exporter failed to reload its configuration.
       description: >-
@@ -251,6 +258,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: Disk probe reports a slow etcd disk.
       description: >-
@@ -284,6 +292,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: resources
     annotations:
       summary: etcd disk is almost full.
       description: >-
@@ -303,6 +312,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDiskSpaceLow
     annotations:
       summary: etcd disk is running out of space.
       description: >-
@@ -324,6 +334,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeBucketsMissing
     annotations:
       summary: Classic histogram buckets are missing for etcd-probe-exporter.
       description: >-

@@ -171,6 +171,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster writes are failing on all endpoints.
       description: >-
@@ -201,6 +202,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster linearizable reads are failing on all endpoints.
       description: >-
@@ -232,6 +234,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster has lost quorum.
       description: >-
@@ -266,6 +269,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster has no leader.
       description: >-
@@ -297,6 +301,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
       description: >-
@@ -344,6 +349,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: Writes through an etcd endpoint are stalled.
       description: >-
@@ -382,6 +388,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: etcd member disk is stalled.
       description: >-
@@ -416,6 +423,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: Linearizable reads through an etcd endpoint are stalled.
       description: >-
@@ -452,6 +460,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: Lease renewals through an etcd endpoint are failing.
       description: >-
@@ -481,6 +490,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster has a confirmed split brain.
       description: >-
@@ -510,6 +520,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster violated a consistency guarantee.
       description: >-
@@ -544,6 +555,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster went back to an earlier revision.
       description: >-
@@ -581,6 +593,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster has a NOSPACE alarm.
       description: >-
@@ -613,6 +626,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster has a CORRUPT alarm.
       description: >-
@@ -663,6 +677,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: member
     annotations:
       summary: etcd cluster cannot tolerate another member failure.
       description: >-
@@ -705,6 +720,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd cluster writes timed out on all endpoints.
       description: >-
@@ -728,6 +744,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdSplitBrain
     annotations:
       summary: etcd cluster may have a split brain.
       description: >-
@@ -762,6 +779,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdStaleLeader
     annotations:
       summary: etcd member is a stale leader.
       description: >-
@@ -799,6 +817,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd cluster has frequent leader changes.
       description: >-
@@ -826,6 +845,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdTermDivergence
     annotations:
       summary: etcd members are at different raft terms.
       description: >-
@@ -854,6 +874,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdMemberListMismatch
     annotations:
       summary: Probed endpoints do not match the etcd member list.
       description: >-
@@ -882,6 +903,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdVersionsDiffer
     annotations:
       summary: etcd members are running different versions.
       description: >-
@@ -922,6 +944,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: etcd member accepts clients but has no leader.
       description: >-
@@ -956,6 +979,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: Watches through an etcd endpoint are not delivering events.
       description: >-
@@ -988,6 +1012,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeExporterIsolated
     annotations:
       summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
       description: >-
@@ -1020,6 +1045,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: member
     annotations:
       summary: etcd endpoint is unavailable.
       description: >-
@@ -1051,6 +1077,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdLeaseFailing
     annotations:
       summary: etcd lease expired early or failed to expire.
       description: >-
@@ -1080,6 +1107,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdLargePacketsLost
     annotations:
       summary: Large packets to or from an etcd endpoint are being dropped.
       description: >-
@@ -1122,6 +1150,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: Writes through an etcd endpoint are slow.
       description: >-
@@ -1308,6 +1337,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: outage
     annotations:
       summary: etcd cluster is burning its write error budget very fast.
       description: >-
@@ -1341,6 +1371,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd cluster is burning its write error budget too fast.
       description: >-
@@ -1376,6 +1407,7 @@ groups:
     keep_firing_for: 30m
     labels:
       severity: critical
+      etcd_problem: slowness
     annotations:
       summary: etcd cluster is burning its write latency budget very fast.
       description: >-
@@ -1409,6 +1441,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd cluster is burning its write latency budget too fast.
       description: >-
@@ -1448,6 +1481,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: resources
     annotations:
       summary: etcd database is about to reach its quota.
       description: >-
@@ -1477,6 +1511,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDatabaseFillingUp
     annotations:
       summary: etcd database is projected to reach its quota within hours.
       description: >-
@@ -1507,6 +1542,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDatabaseGrowing
     annotations:
       summary: etcd database is projected to reach its quota within days.
       description: >-
@@ -1530,6 +1566,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdWatchStarved
     annotations:
       summary: Large range reads are delaying watches on an etcd endpoint.
       description: >-
@@ -1568,6 +1605,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdLearnerLagging
     annotations:
       summary: etcd learner is lagging or has not been promoted.
       description: >-
@@ -1621,6 +1659,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: resources
     annotations:
       summary: etcd or exporter TLS certificate is about to expire.
       description: >-
@@ -1645,6 +1684,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdCertificateExpiring
     annotations:
       summary: etcd or exporter TLS certificate expires soon.
       description: >-
@@ -1673,6 +1713,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdBackupOld
     annotations:
       summary: etcd cluster has no recent backup.
       description: >-
@@ -1697,6 +1738,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdBackupSmall
     annotations:
       summary: Newest etcd backup is unusually small.
       description: >-

@@ -129,6 +129,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd member WAL fsync latency is high.
       description: >-
@@ -167,6 +168,7 @@ groups:
     keep_firing_for: 30m
     labels:
       severity: critical
+      etcd_problem: slowness
     annotations:
       summary: etcd member WAL fsync latency is very high.
       description: >-
@@ -200,6 +202,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
       description: >-
@@ -225,6 +228,7 @@ groups:
     keep_firing_for: 30m
     labels:
       severity: critical
+      etcd_problem: slowness
     annotations:
       summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
       description: >-
@@ -259,6 +263,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
       stalls: recurring
     annotations:
       summary: etcd member WAL fsync stalls repeatedly.
@@ -287,6 +292,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd member backend commit latency is high.
       description: >-
@@ -325,6 +331,7 @@ groups:
     keep_firing_for: 30m
     labels:
       severity: critical
+      etcd_problem: slowness
     annotations:
       summary: etcd member backend commit latency is very high.
       description: >-
@@ -367,6 +374,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: member
     annotations:
       summary: etcd member disk is stalled.
       description: >-
@@ -430,6 +438,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDiskMetricsMissing
     annotations:
       summary: The disk alerts of an etcd cluster have no data.
       description: >-
@@ -454,6 +463,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdProbeBucketsMissing
     annotations:
       summary: Classic histogram buckets are missing for an etcd member.
       description: >-
@@ -483,6 +493,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: slowness
     annotations:
       summary: etcd leader is sending heartbeats late.
       description: >-
@@ -519,6 +530,7 @@ groups:
     keep_firing_for: 1h
     labels:
       severity: warning
+      etcd_problem: EtcdPeerNetworkSlow
     annotations:
       summary: etcd peer round-trip time is high.
       description: >-
@@ -551,6 +563,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdWatchersSlow
     annotations:
       summary: etcd member has slow watchers.
       description: >-
@@ -577,6 +590,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdOpenFilesHigh
     annotations:
       summary: etcd member is running out of file descriptors.
       description: >-
@@ -602,6 +616,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdSnapshotSendFailing
     annotations:
       summary: etcd leader is failing to send a snapshot.
       description: >-
@@ -633,6 +648,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDatabaseQuotaLow
     annotations:
       summary: etcd database is running out of quota.
       description: >-
@@ -669,6 +685,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: critical
+      etcd_problem: resources
     annotations:
       summary: etcd database is about to reach its quota.
       description: >-
@@ -697,6 +714,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDatabaseFillingUp
     annotations:
       summary: etcd database is projected to reach its quota within hours.
       description: >-
@@ -728,6 +746,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDatabaseGrowing
     annotations:
       summary: etcd database is projected to reach its quota within days.
       description: >-
@@ -754,6 +773,7 @@ groups:
     keep_firing_for: 2m
     labels:
       severity: warning
+      etcd_problem: EtcdDatabaseFragmented
     annotations:
       summary: etcd database is highly fragmented.
       description: >-

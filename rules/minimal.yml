@@ -1,4 +1,5 @@
 # Alerts for one etcd-probe-exporter and the members that it probes, with 15s scrapes. Critical alerts page, and warnings open a ticket.
+# Alertmanager's routes group the alerts by their etcd_problem label.
 # This file is written by hand. The thresholds of "etcd-probe-exporter rules --set" do not apply to it.
 # Load and edit a copy outside the directory of "etcd-probe-exporter rules --output", because that command replaces the original.
 # To change a disk threshold, replace it throughout its alert, and replace the bucket bound next to it with the first of etcd's that is not lower
@@ -122,7 +123,7 @@ groups:
             and (instance:etcd_wal_fsync_seconds:p99 >= 0.032 or instance:etcd_wal_fsync_seconds:mean > 0.025)
         for: 10m
         keep_firing_for: 1h
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: slowness }
         annotations:
           summary: etcd member WAL fsync latency is high.
           description: >-
@@ -143,7 +144,7 @@ groups:
           )
         for: 2m
         keep_firing_for: 30m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: slowness }
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
@@ -159,7 +160,7 @@ groups:
         expr: |
           instance:etcd_wal_fsyncs_above_8s:increase5m >= 1
         keep_firing_for: 1h
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: slowness }
         annotations:
           summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
           description: >-
@@ -172,7 +173,7 @@ groups:
         expr: |
           instance:etcd_wal_fsyncs_above_8s:increase15m >= 3
         keep_firing_for: 30m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: slowness }
         annotations:
           summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
           description: >-
@@ -189,7 +190,7 @@ groups:
               or instance_le:etcd_wal_fsyncs_above:increase1h{le="4.096"} >= 3
           )
         keep_firing_for: 1h
-        labels: { severity: warning, stalls: recurring } # The label keeps this alert apart from the other warning of the same name.
+        labels: { severity: warning, etcd_problem: slowness, stalls: recurring } # The label keeps this alert apart from the other warning of the same name.
         annotations:
           summary: etcd member WAL fsync stalls repeatedly.
           description: >-
@@ -204,7 +205,7 @@ groups:
             and (instance:etcd_backend_commit_seconds:p99 >= 0.032 or instance:etcd_backend_commit_seconds:mean > 0.025)
         for: 10m
         keep_firing_for: 1h
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: slowness }
         annotations:
           summary: etcd member backend commit latency is high.
           description: >-
@@ -225,7 +226,7 @@ groups:
           )
         for: 2m
         keep_firing_for: 30m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: slowness }
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
@@ -247,7 +248,7 @@ groups:
             and on (job, cluster, etcd_cluster) delta(etcd_server_proposals_committed_total[2m]) > 0
             unless on (etcd_cluster, etcd_endpoint) last_over_time(etcd_probe_endpoint_cause_info{cause="entries_lost"}[2m])
         for: 30s
-        labels: { severity: critical, source: member } # promtool rejects two rules in a file with the same name and labels.
+        labels: { severity: critical, etcd_problem: member, source: member } # promtool rejects two rules in a file with the same name and labels.
         annotations:
           summary: etcd member disk is stalled.
           description: >-
@@ -296,7 +297,7 @@ groups:
             unless etcd_cluster:etcd_unidentified_target:info
             and on (etcd_cluster) etcd_probe_member_info
         for: 10m
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: EtcdDiskMetricsMissing }
         annotations:
           summary: The disk alerts of an etcd cluster have no data.
           description: >-
@@ -314,7 +315,7 @@ groups:
           max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
             or max by (etcd_cluster) (etcd_probe_endpoint_state{state!~"unreachable|tls_error"}) == 0
         for: 30s
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
@@ -333,7 +334,7 @@ groups:
             and sum by (etcd_cluster) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])) >= 3
             and min by (etcd_cluster) (sum without (reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[90s]))) > 0
         for: 2m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster writes keep failing.
           description: >-
@@ -358,7 +359,7 @@ groups:
             unless on (etcd_cluster) count_over_time(
               ALERTS{alertstate="firing",alertname=~"EtcdCluster.+Failing|EtcdQuorumLost|EtcdDiskStalled|EtcdWalFsyncStalled",stalls=""}[5m])
         keep_firing_for: 1h
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: slowness }
         annotations:
           summary: etcd cluster writes timed out on all endpoints.
           description: >-
@@ -371,7 +372,7 @@ groups:
       - alert: EtcdClusterReadsFailing
         expr: max by (etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
         for: 30s
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster linearizable reads are failing on all endpoints.
           description: >-
@@ -384,7 +385,7 @@ groups:
       - alert: EtcdQuorumLost
         expr: max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) < 0
         for: 30s
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster has lost quorum.
           description: >-
@@ -400,7 +401,7 @@ groups:
           max by (etcd_cluster, etcd_endpoint) (etcd_probe_endpoint_write_stall_seconds{kind="disk"}) > 0
             and on (etcd_cluster) etcd_probe_cluster_writable == 1
         for: 20s
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: member }
         annotations:
           summary: etcd member disk is stalled.
           description: >-
@@ -412,7 +413,7 @@ groups:
       - alert: EtcdEndpointWriteStalled
         expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_endpoint_write_stall_seconds{kind=~"disk|apply|other|recurring"}) > 0
         for: 1m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: member }
         annotations:
           summary: Writes through an etcd endpoint are stalled.
           description: >-
@@ -428,7 +429,7 @@ groups:
             and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
             unless on (etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause="removed"}
         for: 1m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: member }
         annotations:
           summary: etcd member accepts clients but has no leader.
           description: >-
@@ -440,7 +441,7 @@ groups:
       - alert: EtcdLeaseFailing
         expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_endpoint_lease_info{trouble="not_renewed"}) == 1
         for: 2m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: member }
         annotations:
           summary: Lease renewals through an etcd endpoint are failing.
           description: >-
@@ -451,7 +452,7 @@ groups:
       # The exporter has conclusive evidence, such as two cluster IDs, so this pages at once.
       - alert: EtcdSplitBrain
         expr: max by (etcd_cluster) (etcd_probe_cluster_split_brain{state="confirmed"}) == 1
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster has a confirmed split brain.
           description: >-
@@ -462,7 +463,7 @@ groups:
       # Pages at once, and for an hour, after a lost write or a stale read, for example.
       - alert: EtcdConsistencyViolation
         expr: sum by (etcd_cluster, kind) (rate(etcd_probe_consistency_violations_total[1h])) > 0
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
@@ -480,7 +481,7 @@ groups:
             or max by (etcd_cluster) (resets((min without (pod) (
               etcd_probe_cluster_revision unless on (etcd_cluster) etcd_probe_cluster_split_brain{state="confirmed"} == 1
             ))[1h:15s])) > 0
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster went back to an earlier revision.
           description: >-
@@ -493,7 +494,7 @@ groups:
       - alert: EtcdDatabaseFillingUp
         expr: max by (etcd_cluster, etcd_endpoint) (etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) > 0.95
         for: 1m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: resources }
         annotations:
           summary: etcd database is about to reach its quota.
           description: >-
@@ -508,7 +509,7 @@ groups:
           max by (etcd_cluster) (
             max_over_time(etcd_probe_member_alarm{alarm="NOSPACE"}[6m]) or max_over_time(etcd_probe_endpoint_state{state="no_space"}[6m])
           ) == 1
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster has a NOSPACE alarm.
           description: >-
@@ -524,7 +525,7 @@ groups:
           max by (etcd_cluster) (
             max_over_time(etcd_probe_member_alarm{alarm="CORRUPT"}[6m]) or max_over_time(etcd_probe_endpoint_state{state="corrupt"}[6m])
           ) == 1
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster has a CORRUPT alarm.
           description: >-
@@ -539,7 +540,7 @@ groups:
             max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|no_leader|unknown"}[1m])
           ) == 1
         for: 5m
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: member }
         annotations:
           summary: etcd endpoint is unavailable.
           description: >-
@@ -554,7 +555,7 @@ groups:
           max by (job) (up) == 0
             and on (job) last_over_time(etcd_probe_exporter_build_info[7d])
         for: 3m
-        labels: { severity: critical }
+        labels: { severity: critical, etcd_problem: outage }
         annotations:
           summary: etcd cluster is no longer monitored and may be down.
           description: >-
@@ -568,7 +569,7 @@ groups:
           up == 0 and on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])
             or on () absent(etcd_probe_exporter_build_info)
         for: 5m
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: EtcdProbeExporterDown }
         annotations:
           summary: etcd-probe-exporter is down.
           description: >-
@@ -584,7 +585,7 @@ groups:
             and max_over_time(etcd_probe_cluster_raft_term[4m]) > min_over_time(etcd_probe_cluster_raft_term[4m])
         for: 5m
         keep_firing_for: 1h
-        labels: { severity: warning }
+        labels: { severity: warning, etcd_problem: slowness }
         annotations:
           summary: etcd cluster has frequent leader changes.
           description: >-

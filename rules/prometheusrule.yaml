@@ -75,6 +75,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster is no longer monitored and may be down.
         description: >-
@@ -115,6 +116,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeExporterDown
       annotations:
         summary: etcd-probe-exporter is down.
         description: >-
@@ -144,6 +146,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeShardMissing
       annotations:
         summary: etcd-probe-exporter shards are missing.
         description: >-
@@ -170,6 +173,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeShardsDisagree
       annotations:
         summary: etcd-probe-exporter shards disagree on the number of shards.
         description: >-
@@ -197,6 +201,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeStale
       annotations:
         summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
         description: >-
@@ -219,6 +224,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeInternalError
       annotations:
         summary: etcd-probe-exporter is reporting internal errors.
         description: >-
@@ -237,6 +243,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeConfigRefused
       annotations:
         summary: etcd-probe-exporter failed to reload its configuration.
         description: >-
@@ -264,6 +271,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: Disk probe reports a slow etcd disk.
         description: >-
@@ -297,6 +305,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
       annotations:
         summary: etcd disk is almost full.
         description: >-
@@ -316,6 +325,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDiskSpaceLow
       annotations:
         summary: etcd disk is running out of space.
         description: >-
@@ -337,6 +347,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeBucketsMissing
       annotations:
         summary: Classic histogram buckets are missing for etcd-probe-exporter.
         description: >-
@@ -510,6 +521,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster writes are failing on all endpoints.
         description: >-
@@ -540,6 +552,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster linearizable reads are failing on all endpoints.
         description: >-
@@ -571,6 +584,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster has lost quorum.
         description: >-
@@ -605,6 +619,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster has no leader.
         description: >-
@@ -636,6 +651,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
         description: >-
@@ -683,6 +699,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: Writes through an etcd endpoint are stalled.
         description: >-
@@ -721,6 +738,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: etcd member disk is stalled.
         description: >-
@@ -755,6 +773,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: Linearizable reads through an etcd endpoint are stalled.
         description: >-
@@ -791,6 +810,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: Lease renewals through an etcd endpoint are failing.
         description: >-
@@ -820,6 +840,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster has a confirmed split brain.
         description: >-
@@ -849,6 +870,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster violated a consistency guarantee.
         description: >-
@@ -883,6 +905,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster went back to an earlier revision.
         description: >-
@@ -920,6 +943,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster has a NOSPACE alarm.
         description: >-
@@ -952,6 +976,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster has a CORRUPT alarm.
         description: >-
@@ -1002,6 +1027,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: member
       annotations:
         summary: etcd cluster cannot tolerate another member failure.
         description: >-
@@ -1044,6 +1070,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd cluster writes timed out on all endpoints.
         description: >-
@@ -1067,6 +1094,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdSplitBrain
       annotations:
         summary: etcd cluster may have a split brain.
         description: >-
@@ -1101,6 +1129,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdStaleLeader
       annotations:
         summary: etcd member is a stale leader.
         description: >-
@@ -1138,6 +1167,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd cluster has frequent leader changes.
         description: >-
@@ -1165,6 +1195,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdTermDivergence
       annotations:
         summary: etcd members are at different raft terms.
         description: >-
@@ -1193,6 +1224,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdMemberListMismatch
       annotations:
         summary: Probed endpoints do not match the etcd member list.
         description: >-
@@ -1221,6 +1253,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdVersionsDiffer
       annotations:
         summary: etcd members are running different versions.
         description: >-
@@ -1261,6 +1294,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: etcd member accepts clients but has no leader.
         description: >-
@@ -1295,6 +1329,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: Watches through an etcd endpoint are not delivering events.
         description: >-
@@ -1327,6 +1362,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeExporterIsolated
       annotations:
         summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
         description: >-
@@ -1359,6 +1395,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: member
       annotations:
         summary: etcd endpoint is unavailable.
         description: >-
@@ -1390,6 +1427,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdLeaseFailing
       annotations:
         summary: etcd lease expired early or failed to expire.
         description: >-
@@ -1419,6 +1457,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdLargePacketsLost
       annotations:
         summary: Large packets to or from an etcd endpoint are being dropped.
         description: >-
@@ -1461,6 +1500,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: Writes through an etcd endpoint are slow.
         description: >-
@@ -1647,6 +1687,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
       annotations:
         summary: etcd cluster is burning its write error budget very fast.
         description: >-
@@ -1680,6 +1721,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd cluster is burning its write error budget too fast.
         description: >-
@@ -1715,6 +1757,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
       annotations:
         summary: etcd cluster is burning its write latency budget very fast.
         description: >-
@@ -1748,6 +1791,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd cluster is burning its write latency budget too fast.
         description: >-
@@ -1787,6 +1831,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
       annotations:
         summary: etcd database is about to reach its quota.
         description: >-
@@ -1816,6 +1861,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseFillingUp
       annotations:
         summary: etcd database is projected to reach its quota within hours.
         description: >-
@@ -1846,6 +1892,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseGrowing
       annotations:
         summary: etcd database is projected to reach its quota within days.
         description: >-
@@ -1869,6 +1916,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdWatchStarved
       annotations:
         summary: Large range reads are delaying watches on an etcd endpoint.
         description: >-
@@ -1907,6 +1955,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdLearnerLagging
       annotations:
         summary: etcd learner is lagging or has not been promoted.
         description: >-
@@ -1960,6 +2009,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
       annotations:
         summary: etcd or exporter TLS certificate is about to expire.
         description: >-
@@ -1984,6 +2034,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdCertificateExpiring
       annotations:
         summary: etcd or exporter TLS certificate expires soon.
         description: >-
@@ -2012,6 +2063,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdBackupOld
       annotations:
         summary: etcd cluster has no recent backup.
         description: >-
@@ -2036,6 +2088,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdBackupSmall
       annotations:
         summary: Newest etcd backup is unusually small.
         description: >-
@@ -2167,6 +2220,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd member WAL fsync latency is high.
         description: >-
@@ -2205,6 +2259,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
       annotations:
         summary: etcd member WAL fsync latency is very high.
         description: >-
@@ -2238,6 +2293,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
         description: >-
@@ -2263,6 +2319,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
       annotations:
         summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
         description: >-
@@ -2297,6 +2354,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         stalls: recurring
       annotations:
         summary: etcd member WAL fsync stalls repeatedly.
@@ -2325,6 +2383,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd member backend commit latency is high.
         description: >-
@@ -2363,6 +2422,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
       annotations:
         summary: etcd member backend commit latency is very high.
         description: >-
@@ -2405,6 +2465,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
       annotations:
         summary: etcd member disk is stalled.
         description: >-
@@ -2468,6 +2529,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDiskMetricsMissing
       annotations:
         summary: The disk alerts of an etcd cluster have no data.
         description: >-
@@ -2492,6 +2554,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeBucketsMissing
       annotations:
         summary: Classic histogram buckets are missing for an etcd member.
         description: >-
@@ -2521,6 +2584,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
       annotations:
         summary: etcd leader is sending heartbeats late.
         description: >-
@@ -2557,6 +2621,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: EtcdPeerNetworkSlow
       annotations:
         summary: etcd peer round-trip time is high.
         description: >-
@@ -2589,6 +2654,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdWatchersSlow
       annotations:
         summary: etcd member has slow watchers.
         description: >-
@@ -2615,6 +2681,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdOpenFilesHigh
       annotations:
         summary: etcd member is running out of file descriptors.
         description: >-
@@ -2640,6 +2707,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdSnapshotSendFailing
       annotations:
         summary: etcd leader is failing to send a snapshot.
         description: >-
@@ -2671,6 +2739,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseQuotaLow
       annotations:
         summary: etcd database is running out of quota.
         description: >-
@@ -2707,6 +2776,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
       annotations:
         summary: etcd database is about to reach its quota.
         description: >-
@@ -2735,6 +2805,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseFillingUp
       annotations:
         summary: etcd database is projected to reach its quota within hours.
         description: >-
@@ -2766,6 +2837,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseGrowing
       annotations:
         summary: etcd database is projected to reach its quota within days.
         description: >-
@@ -2792,6 +2864,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseFragmented
       annotations:
         summary: etcd database is highly fragmented.
         description: >-

@@ -16,7 +16,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod 1 }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod 1 }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod 1: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Run etcd-probe-exporter check."
@@ -33,7 +33,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod (eu+1) }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod (eu+1) }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod (eu+1): the members' raft terms have differed for 2 minutes (currently by 1). Do now: Run etcd-probe-exporter check."

@@ -24,7 +24,7 @@ tests:
       - eval_time: 26h30m
         alertname: EtcdBackupOld
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*.db' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
               description: "Cluster prod: the newest backup matching /b/*.db is 1d 2h 29m 0s old. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."

@@ -34,14 +34,14 @@ tests:
       - eval_time: 20m
         alertname: EtcdBackupOld
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: none, pattern: '/b/*.db' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: none, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
               description: "Cluster none: no complete backup matches /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=none"
-          - exp_labels: { severity: warning, etcd_cluster: hangs, pattern: '/b/*.db' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
               description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
@@ -51,7 +51,7 @@ tests:
       - eval_time: 50m
         alertname: EtcdBackupOld
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: hangs, pattern: '/b/*.db' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
               description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
@@ -77,7 +77,7 @@ tests:
       - eval_time: 20m
         alertname: EtcdBackupSmall
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*.db' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdBackupSmall, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
               summary: "Newest etcd backup is unusually small."
               description: "Cluster prod: the newest backup matching /b/*.db is 48% of the usual size. Do now: Verify the checksum of the latest backup of the cluster. If it is wrong, take a new backup."

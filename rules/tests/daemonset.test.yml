@@ -22,7 +22,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdEndpointWriteStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
               description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check it."
@@ -45,7 +45,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdEndpointWriteStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
               description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
@@ -72,7 +72,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdEndpointWriteStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '10.0.0.2:2379', node: cp-2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
               description: "10.0.0.2:2379 on node cp-2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check it."

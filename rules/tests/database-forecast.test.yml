@@ -28,7 +28,7 @@ tests:
       - eval_time: 6d
         alertname: EtcdDatabaseGrowing
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseGrowing, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within days."
               description: "Cluster prod: the database will reach its quota in 4d 19h 54m 4s at the last week's growth rate. Do now: Check that compaction runs. If it does, find the client whose data grows."
@@ -72,7 +72,7 @@ tests:
       - eval_time: 6d
         alertname: EtcdDatabaseGrowing
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseGrowing, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within days."
               description: "Member m1 (prod): the database will reach its quota in 4d 0h 0m 0s at the last week's growth rate. Do now: Check that compaction runs. If it does, find the client whose data grows."

@@ -21,7 +21,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Step of a."
@@ -32,7 +32,7 @@ tests:
       - eval_time: 15m
         alertname: EtcdHeartbeatsLate
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, job: etcd, instance: 'm0:2379', node: m0 }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, job: etcd, instance: 'm0:2379', node: m0 }
             exp_annotations:
               summary: "etcd leader is sending heartbeats late."
               description: "Member m0:2379 (prod) sent 60 heartbeats late in the last 15 minutes. Do now: Step of a."
@@ -43,7 +43,7 @@ tests:
       - eval_time: 15m
         alertname: EtcdBackupOld
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdBackupOld, etcd_cluster: prod, pattern: '/b/*' }
             exp_annotations:
               summary: "etcd cluster has no recent backup."
               description: "Cluster prod: the exporter cannot list /b/*. Do now: Check the backup job and its directory, and take a backup as the runbook describes if there is no recent one."
@@ -65,7 +65,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Step of b."
@@ -90,7 +90,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Step of b."
@@ -113,7 +113,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Step of a."
@@ -137,7 +137,7 @@ tests:
       - eval_time: 3m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Read, then start."
@@ -148,7 +148,7 @@ tests:
       - eval_time: 4m
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Run etcd-probe-exporter check."
@@ -173,7 +173,7 @@ tests:
       - eval_time: 15m
         alertname: EtcdHeartbeatsLate
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'm0:2379', node: m0 }
+          - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'm0:2379', node: m0 }
             exp_annotations:
               summary: "etcd leader is sending heartbeats late."
               description: "Member m0:2379 (etcd) sent 60 heartbeats late in the last 15 minutes. Do now: Run etcd-probe-exporter check."
@@ -211,7 +211,7 @@ tests:
       - eval_time: 15m
         alertname: EtcdHeartbeatsLate
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'm0:2379', node: m0 }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_member: m0, job: etcd, instance: 'm0:2379', node: m0 }
             exp_annotations:
               summary: "etcd leader is sending heartbeats late."
               description: "Member m0 (prod) sent 60 heartbeats late in the last 15 minutes. Do now: Run etcd-probe-exporter check."

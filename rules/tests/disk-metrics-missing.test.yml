@@ -15,7 +15,7 @@ tests:
       - eval_time: 10m
         alertname: EtcdDiskMetricsMissing
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDiskMetricsMissing, etcd_cluster: prod }
             exp_annotations:
               summary: "The disk alerts of an etcd cluster have no data."
               description: "Cluster prod: Prometheus lacks a member's WAL fsync or backend commit histogram, so its disk latency alerts cannot fire. Do now: Check that Prometheus scrapes every member (job kv-members) and keeps both histograms."

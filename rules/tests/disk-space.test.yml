@@ -13,7 +13,7 @@ tests:
       - eval_time: 11m
         alertname: EtcdDiskSpaceLow
         exp_alerts:
-          - exp_labels: { severity: warning, job: any, instance: 'x:10379', resource: space }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDiskSpaceLow, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is running out of space."
               description: "Exporter x:10379: etcd's file system has 8% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
@@ -22,7 +22,7 @@ tests:
       - eval_time: 13m30s
         alertname: EtcdDiskSpaceLow
         exp_alerts:
-          - exp_labels: { severity: warning, job: any, instance: 'x:10379', resource: space }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDiskSpaceLow, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is running out of space."
               description: "Exporter x:10379: etcd's file system has 2% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
@@ -31,13 +31,13 @@ tests:
       - eval_time: 14m
         alertname: EtcdDiskSpaceLow
         exp_alerts:
-          - exp_labels: { severity: warning, job: any, instance: 'x:10379', resource: space }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDiskSpaceLow, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is running out of space."
               description: "Exporter x:10379: etcd's file system has 2% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."
               runbook_url: "etcd-probe-exporter runbook EtcdDiskSpaceLow"
               dashboard_url: "/d/etcd-probe-overview"
-          - exp_labels: { severity: critical, job: any, instance: 'x:10379', resource: space }
+          - exp_labels: { severity: critical, etcd_problem: resources, job: any, instance: 'x:10379', resource: space }
             exp_annotations:
               summary: "etcd disk is almost full."
               description: "Exporter x:10379: etcd's file system has 2% of its space free. Do now: Free up space or expand the file system. Do not delete files in etcd's data directory."

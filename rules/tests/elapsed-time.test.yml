@@ -12,7 +12,7 @@ tests:
       - eval_time: 10m
         alertname: EtcdCertificateExpiring
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd or exporter TLS certificate is about to expire."
               description: "Cluster prod: the exporter's client certificate has expired. Do now: Renew it, as the runbook describes for your platform."
@@ -28,14 +28,14 @@ tests:
       - eval_time: 20m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
               description: "Member a:2379 (etcd): the database has reached its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
-          - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: resources, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is about to reach its quota."
               description: "Member a:2379 (etcd): the database is at 110% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."

@@ -17,7 +17,7 @@ tests:
       - eval_time: 10m30s
         alertname: EtcdProbeExporterDown
         exp_alerts:
-          - exp_labels: { severity: warning, job: any, instance: 'x:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
               description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
@@ -36,7 +36,7 @@ tests:
       - eval_time: 11m
         alertname: EtcdProbeExporterDown
         exp_alerts:
-          - exp_labels: { severity: warning, job: any, instance: 'x:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
               description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
@@ -51,7 +51,7 @@ tests:
       - eval_time: 6m
         alertname: EtcdProbeExporterDown
         exp_alerts:
-          - exp_labels: { severity: warning }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
               description: "Prometheus has no metrics from any etcd-probe-exporter, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
@@ -84,7 +84,7 @@ tests:
       - eval_time: 40m
         alertname: EtcdProbeExporterDown
         exp_alerts:
-          - exp_labels: { severity: warning, job: any, instance: '10.1.0.3:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: '10.1.0.3:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
               description: "Exporter 10.1.0.3:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
@@ -126,14 +126,14 @@ tests:
       - eval_time: 3m
         alertname: EtcdProbeStale
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: unevaluated, etcd_endpoint: 'a:2379', job: any, instance: 'x:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeStale, etcd_cluster: unevaluated, etcd_endpoint: 'a:2379', job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter has stopped probing or evaluating an endpoint."
               description: "Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unevaluated) for 1 minute. Its alerts may resolve although an outage continues. Do now: Double the exporter's CPU limit if it is throttled, or else restart the exporter."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
               dashboard_url: "/d/etcd-probe-overview"
-          - exp_labels: { severity: warning, etcd_cluster: unprobed, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeStale, etcd_cluster: unprobed, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter has stopped probing or evaluating an endpoint."
               description: "Exporter x:10379 has had no current probe result for endpoint a:2379 (cluster unprobed) for 1 minute. Its alerts may resolve although an outage continues. Do now: Double the exporter's CPU limit if it is throttled, or else restart the exporter."
@@ -155,7 +155,7 @@ tests:
       - eval_time: 6m
         alertname: EtcdProbeInternalError
         exp_alerts:
-          - exp_labels: { severity: warning, where: round, job: any, instance: 'x:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeInternalError, where: round, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is reporting internal errors."
               description: "Exporter x:10379 reported internal errors in the last 15 minutes (component: round). Do now: Report the error from the exporter's log output as a bug. etcd needs no action."
@@ -180,7 +180,7 @@ tests:
       - eval_time: 15m
         alertname: EtcdProbeBucketsMissing
         exp_alerts:
-          - exp_labels: { severity: warning, version: '1', revision: r, job: any, instance: 'native:10379' }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeBucketsMissing, version: '1', revision: r, job: any, instance: 'native:10379' }
             exp_annotations:
               summary: "Classic histogram buckets are missing for etcd-probe-exporter."
               description: "Exporter native:10379 has no classic histogram buckets in Prometheus, which the write latency alerts need. Do now: Enable classic histograms in the scrape job, as the runbook describes."

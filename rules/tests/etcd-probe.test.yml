@@ -16,7 +16,7 @@ tests:
       - eval_time: 2m45s
         alertname: EtcdClusterWritesFailing
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster writes are failing on all endpoints."
               description: "Cluster prod: writes have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check."
@@ -39,7 +39,7 @@ tests:
       - eval_time: 2m45s
         alertname: EtcdClusterReadsFailing
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster linearizable reads are failing on all endpoints."
               description: "Cluster prod: linearizable reads have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check."
@@ -62,7 +62,7 @@ tests:
       - eval_time: 2m45s
         alertname: EtcdQuorumLost
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has lost quorum."
               description: "Cluster prod has no quorum until 1 of its unavailable members can vote again. Do now: Run etcd-probe-exporter check."
@@ -89,7 +89,7 @@ tests:
       - eval_time: 7m15s
         alertname: EtcdFaultToleranceExhausted
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
               description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
@@ -140,7 +140,7 @@ tests:
       - eval_time: 9m
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "m-a on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
@@ -171,7 +171,7 @@ tests:
       - eval_time: 4m15s
         alertname: EtcdWatchStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
               description: "m-a on node a (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
@@ -204,7 +204,7 @@ tests:
       - eval_time: 3m15s
         alertname: EtcdEndpointReadStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Linearizable reads through an etcd endpoint are stalled."
               description: "m-a on node a (prod): linearizable reads have timed out for 1 minute. Do now: Search its log output for ReadIndex warnings, and run etcd-probe-exporter check."
@@ -235,7 +235,7 @@ tests:
       - eval_time: 3m15s
         alertname: EtcdProbeSlowWrites
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
               description: "m-a on node a (prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check."
@@ -270,7 +270,7 @@ tests:
       - eval_time: 7m15s
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "m-a on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
@@ -305,7 +305,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdSplitBrain
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a confirmed split brain."
               description: "Cluster prod has a split brain: two cluster IDs, one member ID with two raft logs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to the cluster. If they all do, stop all writing clients and back up every data directory before you restart anything."
@@ -342,7 +342,7 @@ tests:
       - eval_time: 2m45s
         alertname: EtcdSplitBrain
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdSplitBrain, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster may have a split brain."
               description: "Cluster prod: two members claim to be the leader. Do now: Run etcd-probe-exporter check."
@@ -395,7 +395,7 @@ tests:
       - eval_time: 2m45s
         alertname: EtcdStaleLeader
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdStaleLeader, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "etcd member is a stale leader."
               description: "Cluster prod: m-a still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check."
@@ -422,7 +422,7 @@ tests:
       - eval_time: 3m15s
         alertname: EtcdNoLeader
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has no leader."
               description: "Cluster prod has had no leader for 1 minute. Do now: Run etcd-probe-exporter check."
@@ -445,7 +445,7 @@ tests:
       - eval_time: 17m
         alertname: EtcdFrequentLeaderChanges
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has frequent leader changes."
               description: "Cluster prod had 5 elections in the last 15 minutes. Do now: Run etcd-probe-exporter check."
@@ -468,7 +468,7 @@ tests:
       - eval_time: 4m15s
         alertname: EtcdTermDivergence
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdTermDivergence, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are at different raft terms."
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Run etcd-probe-exporter check."
@@ -493,7 +493,7 @@ tests:
       - eval_time: 5m45s
         alertname: EtcdConsistencyViolation
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, kind: lost_write }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, kind: lost_write }
             exp_annotations:
               summary: "etcd cluster violated a consistency guarantee."
               description: "Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member's data directory, then compare the members at one revision with etcdctl endpoint hashkv --rev."
@@ -518,7 +518,7 @@ tests:
       - eval_time: 5m45s
         alertname: EtcdDataRolledBack
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster went back to an earlier revision."
               description: "Cluster prod went back to an earlier revision in the last hour, and may have lost data. Do now: Check whether the cluster was restored on purpose. If not, stop its clients and check that each member's data volume is mounted. Do not delete data or start a member with old data."
@@ -556,7 +556,7 @@ tests:
       - eval_time: 9m
         alertname: EtcdFaultToleranceExhausted
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster cannot tolerate another member failure."
               description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. Do now: Repair the unavailable member. If etcdctl member list lacks one, read the runbook before you add it again. Do not restart or upgrade any other member until it is back."
@@ -597,7 +597,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmNoSpace
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
               description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
@@ -622,7 +622,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmNoSpace
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
               description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
@@ -661,7 +661,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmCorrupt
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
               description: "Cluster prod has a CORRUPT alarm on member 1f and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
@@ -686,7 +686,7 @@ tests:
       - eval_time: 2m30s
         alertname: EtcdAlarmCorrupt
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster has a CORRUPT alarm."
               description: "Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
@@ -709,7 +709,7 @@ tests:
       - eval_time: 17m15s
         alertname: EtcdMemberListMismatch
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, kind: foreign_cluster }
+          - exp_labels: { severity: warning, etcd_problem: EtcdMemberListMismatch, etcd_cluster: prod, kind: foreign_cluster }
             exp_annotations:
               summary: "Probed endpoints do not match the etcd member list."
               description: "Cluster prod: the probed endpoints do not match the member list (foreign_cluster: 1). Do now: Run etcd-probe-exporter check to see which members are affected."
@@ -752,7 +752,7 @@ tests:
       - eval_time: 15m15s
         alertname: EtcdLearnerLagging
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d }
+          - exp_labels: { severity: warning, etcd_problem: EtcdLearnerLagging, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d }
             exp_annotations:
               summary: "etcd learner is lagging or has not been promoted."
               description: "m-d on node d (prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes."
@@ -795,7 +795,7 @@ tests:
       - eval_time: 22m
         alertname: EtcdProbeSlowWrites
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
               description: "m-a on node a (prod): at least 20% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check."

@@ -75,7 +75,7 @@ tests:
       - eval_time: 16m
         alertname: EtcdWalFsyncSlow
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is high."
               description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
@@ -158,7 +158,7 @@ tests:
       - eval_time: 11m
         alertname: EtcdWalFsyncSlow
         exp_alerts:
-          - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
               description: "Member m1 (prod): the slowest WAL fsyncs take at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
@@ -241,7 +241,7 @@ tests:
       - eval_time: 16m
         alertname: EtcdBackendCommitSlow
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is high."
               description: "Member m1 (prod): p99 backend commit latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
@@ -324,7 +324,7 @@ tests:
       - eval_time: 11m
         alertname: EtcdBackendCommitSlow
         exp_alerts:
-          - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is very high."
               description: "Member m1 (prod): the slowest backend commits take at least 256ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
@@ -373,7 +373,7 @@ tests:
       - eval_time: 11m
         alertname: EtcdWalFsyncSlow
         exp_alerts:
-          - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
               description: "Member a:2379 (etcd): the slowest WAL fsyncs take at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
@@ -402,7 +402,7 @@ tests:
       - eval_time: 7m45s
         alertname: EtcdDiskStalled
         exp_alerts:
-          - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member disk is stalled."
               description: "Member a:2379 (etcd) has completed no WAL fsync for 2 minutes while the cluster keeps committing. A disk write is likely blocked. Do now: Check the disk and the kernel log on its node, and run etcd-probe-exporter check."
@@ -463,7 +463,7 @@ tests:
       - eval_time: 14m
         alertname: EtcdHeartbeatsLate
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', node: a }
+          - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd leader is sending heartbeats late."
               description: "Member a:2379 (etcd) sent 35 heartbeats late in the last 15 minutes. Do now: Run etcd-probe-exporter check."
@@ -514,7 +514,7 @@ tests:
       - eval_time: 20m
         alertname: EtcdPeerNetworkSlow
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', To: 1f, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdPeerNetworkSlow, job: etcd, instance: 'a:2379', To: 1f, node: a }
             exp_annotations:
               summary: "etcd peer round-trip time is high."
               description: "Member a:2379 (etcd): the RTT to peer 1f is about 286.7ms, estimated from bucket bounds (threshold 150ms). Do now: Check the network link of its node for errors and saturation. If it is healthy, check the CPU load of both members."
@@ -541,7 +541,7 @@ tests:
       - eval_time: 16m
         alertname: EtcdDatabaseQuotaLow
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is running out of quota."
               description: "Member a:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."

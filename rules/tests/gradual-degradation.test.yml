@@ -25,7 +25,7 @@ tests:
       - eval_time: 4h
         alertname: EtcdWriteLatencyBudgetBurn
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write latency budget too fast."
               description: "Cluster prod: 1.667% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check."
@@ -50,7 +50,7 @@ tests:
       - eval_time: 3h30m
         alertname: EtcdWriteLatencyBudgetBurn
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write latency budget very fast."
               description: "Cluster prod: 10% of successful writes in the last hour took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check."
@@ -58,7 +58,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write latency budget too fast."
               description: "Cluster prod: 4.286% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Run etcd-probe-exporter check."
@@ -93,7 +93,7 @@ tests:
       - eval_time: 5h
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
               description: "m1 on node a (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
@@ -103,14 +103,14 @@ tests:
       - eval_time: 7h38m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
               description: "m1 on node a (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is about to reach its quota."
               description: "m1 on node a (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
@@ -139,7 +139,7 @@ tests:
       - eval_time: 5h
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
               description: "Member m1 (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
@@ -149,14 +149,14 @@ tests:
       - eval_time: 7h38m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
               description: "Member m1 (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: critical, etcd_problem: resources, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is about to reach its quota."
               description: "Member m1 (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
@@ -184,7 +184,7 @@ tests:
       - eval_time: 65m
         alertname: EtcdVersionsDiffer
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: EtcdVersionsDiffer, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd members are running different versions."
               description: "Cluster prod has been running 2 different etcd versions for 1 hour. Do now: Finish the upgrade one member at a time, as the runbook describes. Take out a member only while all the others are healthy."
@@ -217,7 +217,7 @@ tests:
       - eval_time: 65m
         alertname: EtcdLearnerLagging
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m4, node: d }
+          - exp_labels: { severity: warning, etcd_problem: EtcdLearnerLagging, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m4, node: d }
             exp_annotations:
               summary: "etcd learner is lagging or has not been promoted."
               description: "m4 on node d (prod) has been a learner for an hour. Do now: Check that the learner has caught up with the leader, then promote it as the runbook describes."
@@ -240,7 +240,7 @@ tests:
       - eval_time: 5h
         alertname: EtcdWriteErrorBudgetBurn
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write error budget too fast."
               description: "Cluster prod: 1% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h."
@@ -265,7 +265,7 @@ tests:
       - eval_time: 20m
         alertname: EtcdWriteErrorBudgetBurn
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write error budget very fast."
               description: "Cluster prod: 10% of writes failed on all endpoints in the last hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h."
@@ -273,7 +273,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, etcd_cluster: prod }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is burning its write error budget too fast."
               description: "Cluster prod: 10% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h."

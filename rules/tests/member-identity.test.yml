@@ -48,7 +48,7 @@ tests:
       - eval_time: 4m
         alertname: EtcdEndpointWriteStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
               description: "m2 on node 10.0.0.2 (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
@@ -59,7 +59,7 @@ tests:
       - eval_time: 4m
         alertname: EtcdDiskStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
               summary: "etcd member disk is stalled."
               description: "m2 on node 10.0.0.2 (prod): a WAL write is blocked, and writes time out. Do now: Check the disk and the kernel log on its node, and run etcd-probe-exporter check."
@@ -70,7 +70,7 @@ tests:
       - eval_time: 10m
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m3, node: 10.0.0.3 }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m3, node: 10.0.0.3 }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "m3 on node 10.0.0.3 (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
@@ -99,7 +99,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdWatchStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: worker-1 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: worker-1 }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
               description: "127.0.0.1:2379 on node worker-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
@@ -107,7 +107,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '[::1]:2379', node: 'fd00::2' }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '[::1]:2379', node: 'fd00::2' }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
               description: "[::1]:2379 on node fd00::2 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
@@ -115,7 +115,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'localhost:2379', node: c }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'localhost:2379', node: c }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
               description: "localhost:2379 on node c (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
@@ -138,7 +138,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdWatchStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '[2001:db8::1]:2379', node: '2001:db8::1' }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: '[2001:db8::1]:2379', node: '2001:db8::1' }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
               description: "[2001:db8::1]:2379 on node 2001:db8::1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
@@ -146,7 +146,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: node-1, node: node-1 }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: node-1, node: node-1 }
             exp_annotations:
               summary: "Watches through an etcd endpoint are not delivering events."
               description: "node-1 on node node-1 (prod) has delivered no watch events for 2 minutes, although writes succeed. Do now: Run etcdctl watch against the endpoint while you write a key, and read the member's log output."
@@ -181,7 +181,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdProbeSlowWrites
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
               description: "m1 on node 10.0.0.1 (prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check."
@@ -192,7 +192,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdAlarmNoSpace
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
               description: "Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
@@ -203,7 +203,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdClusterWritesFailing
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster writes are failing on all endpoints."
               description: "Cluster prod: writes have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check."
@@ -256,7 +256,7 @@ tests:
       - eval_time: 25m
         alertname: EtcdProbeSlowWrites
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: 10.0.0.1 }
+          - exp_labels: { severity: warning, etcd_problem: slowness, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: 10.0.0.1 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
               description: "127.0.0.1:2379 on node 10.0.0.1 (prod): at least 12% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check."
@@ -291,7 +291,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdStaleLeader
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdStaleLeader, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd member is a stale leader."
               description: "Cluster prod: m1 still claims to be the leader after losing leadership. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check."
@@ -318,7 +318,7 @@ tests:
       - eval_time: 10m
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "a:2379 on node a (prod) has been unavailable or flapping for 5 minutes. Do now: Run etcd-probe-exporter check."
@@ -329,7 +329,7 @@ tests:
       - eval_time: 10m
         alertname: EtcdNoLeader
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: dark }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: dark }
             exp_annotations:
               summary: "etcd cluster has no leader."
               description: "Cluster dark has had no leader for 1 minute. Do now: Run etcd-probe-exporter check."
@@ -356,7 +356,7 @@ tests:
       - eval_time: 20m
         alertname: EtcdDatabaseQuotaLow
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: '127.0.0.1:2379', etcd_cluster: prod, etcd_member: m1, node: 127.0.0.1 }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: '127.0.0.1:2379', etcd_cluster: prod, etcd_member: m1, node: 127.0.0.1 }
             exp_annotations:
               summary: "etcd database is running out of quota."
               description: "Member m1 (prod): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."
@@ -364,7 +364,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
             exp_annotations:
               summary: "etcd database is running out of quota."
               description: "Member 10.0.0.3:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."

@@ -15,7 +15,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdEndpointNoLeader
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member accepts clients but has no leader."
               description: "a:2379 on node a (prod) has had no leader for 1 minute. Requests through it fail, while the rest of the cluster works. Do now: Cause not determined. Read the log output of the member for peer connection errors (port 2380) and slow fdatasync. The other members have a leader."
@@ -67,7 +67,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdEndpointNoLeader
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member accepts clients but has no leader."
               description: "a:2379 on node a (prod) has had no leader for 1 minute. Requests through it fail, while the rest of the cluster works. Do now: Repair the peer connection."

@@ -46,7 +46,7 @@ tests:
       - eval_time: 3m
         alertname: EtcdLeaseFailing
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "Lease renewals through an etcd endpoint are failing."
               description: "a:2379 on node a (prod): lease renewals have failed for 2 minutes, although writes succeed. Do now: Check the leader, which renews all leases, and run etcd-probe-exporter check."
@@ -54,7 +54,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }
+          - exp_labels: { severity: warning, etcd_problem: EtcdLeaseFailing, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }
             exp_annotations:
               summary: "etcd lease expired early or failed to expire."
               description: "b:2379 on node b (prod): a probe lease expired before its TTL or failed to expire. Do now: Run etcd-probe-exporter check."
@@ -62,7 +62,7 @@ tests:
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'c:2379', node: c }
+          - exp_labels: { severity: warning, etcd_problem: EtcdLeaseFailing, etcd_cluster: prod, etcd_endpoint: 'c:2379', node: c }
             exp_annotations:
               summary: "etcd lease expired early or failed to expire."
               description: "c:2379 on node c (prod): a probe lease expired before its TTL or failed to expire. Do now: Run etcd-probe-exporter check."

@@ -446,7 +446,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdOpenFilesHigh
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'high:1', etcd_cluster: prod, etcd_member: m1, node: high }
+          - exp_labels: { severity: warning, etcd_problem: EtcdOpenFilesHigh, job: etcd, instance: 'high:1', etcd_cluster: prod, etcd_member: m1, node: high }
             exp_annotations:
               summary: "etcd member is running out of file descriptors."
               description: "Member m1 (prod) is using 80.09% of the file descriptors available for client connections. Do now: Find the client that holds the most connections (ss -tn on the node), and fix it."

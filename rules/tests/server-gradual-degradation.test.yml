@@ -23,7 +23,7 @@ tests:
       - eval_time: 1h30m
         alertname: EtcdDatabaseFragmented
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFragmented, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is highly fragmented."
               description: "Member m1 (prod): only 4% of the database file is in use. Do now: Defragment the member during low traffic, while all other members are healthy. Defragmentation blocks its requests."
@@ -48,14 +48,14 @@ tests:
       - eval_time: 50m
         alertname: EtcdWatchersSlow
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdWatchersSlow, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a }
             exp_annotations:
               summary: "etcd member has slow watchers."
               description: "Member a:2379 (prod) has had slow watchers or pending watch events for 15 minutes (currently 3). Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, job: etcd, instance: 'c:2379', etcd_cluster: prod, node: c }
+          - exp_labels: { severity: warning, etcd_problem: EtcdWatchersSlow, job: etcd, instance: 'c:2379', etcd_cluster: prod, node: c }
             exp_annotations:
               summary: "etcd member has slow watchers."
               description: "Member c:2379 (prod) has had slow watchers or pending watch events for 15 minutes (currently 20000). Do now: Find the client that is not reading its watches (a full Send-Q in ss -tn), and restart that client."
@@ -75,7 +75,7 @@ tests:
       - eval_time: 31m
         alertname: EtcdSnapshotSendFailing
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdSnapshotSendFailing, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
               summary: "etcd leader is failing to send a snapshot."
               description: "Member a:2379 (prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Search the log output of both members for database snapshot."
@@ -86,7 +86,7 @@ tests:
       - eval_time: 50m
         alertname: EtcdSnapshotSendFailing
         exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
+          - exp_labels: { severity: warning, etcd_problem: EtcdSnapshotSendFailing, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
               summary: "etcd leader is failing to send a snapshot."
               description: "Member a:2379 (prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Search the log output of both members for database snapshot."

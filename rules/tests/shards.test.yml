@@ -16,7 +16,7 @@ tests:
       - eval_time: 18m
         alertname: EtcdProbeShardMissing
         exp_alerts:
-          - exp_labels: { severity: warning, job: any }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
               description: "Job any: Prometheus has had no metrics from 1 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
@@ -38,7 +38,7 @@ tests:
       - eval_time: 5m
         alertname: EtcdProbeShardMissing
         exp_alerts:
-          - exp_labels: { severity: warning, job: any }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
               description: "Job any: Prometheus has had no metrics from 2 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
@@ -109,19 +109,19 @@ tests:
       - eval_time: 40m
         alertname: EtcdProbeShardMissing
         exp_alerts:
-          - exp_labels: { severity: warning, job: other, namespace: "x", exporter_namespace: "x", service: s }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: other, namespace: "x", exporter_namespace: "x", service: s }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
               description: "Job other, service s, namespace x: Prometheus has had no metrics from 2 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
               dashboard_url: "/d/etcd-probe-overview"
-          - exp_labels: { severity: warning, job: any, namespace: "y", exporter_namespace: "y", service: s }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any, namespace: "y", exporter_namespace: "y", service: s }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
               description: "Job any, service s, namespace y: Prometheus has had no metrics from 3 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeShardMissing"
               dashboard_url: "/d/etcd-probe-overview"
-          - exp_labels: { severity: warning, job: any, namespace: "x", exporter_namespace: "x", service: t }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardMissing, job: any, namespace: "x", exporter_namespace: "x", service: t }
             exp_annotations:
               summary: "etcd-probe-exporter shards are missing."
               description: "Job any, service t, namespace x: Prometheus has had no metrics from 4 shard(s) for at least 5 minutes, so their clusters are not monitored. Do now: Find the ordinal that etcd_probe_exporter_shard_ordinal lacks, then start that shard or restore its scrape target."
@@ -142,7 +142,7 @@ tests:
       - eval_time: 30m
         alertname: EtcdProbeShardsDisagree
         exp_alerts:
-          - exp_labels: { severity: warning, job: any }
+          - exp_labels: { severity: warning, etcd_problem: EtcdProbeShardsDisagree, job: any }
             exp_annotations:
               summary: "etcd-probe-exporter shards disagree on the number of shards."
               description: "Job any: the exporters have used 2 different values of --total-shards for 30 minutes, so clusters may be probed twice or not at all. Do now: Complete or roll back the rollout, so that all shards run with the same --total-shards."

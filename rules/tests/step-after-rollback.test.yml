@@ -17,7 +17,7 @@ tests:
       - eval_time: 7m
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'm2:2379', node: m2 }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'm2:2379', node: m2 }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "m2:2379 on node m2 (prod) has been unavailable or flapping for 5 minutes. Do now: Do not start or change any member until you have followed the runbook EtcdDataRolledBack. The cluster went back to an earlier revision. A member that is down may hold the only copy of the old data. Run etcd-probe-exporter check to find other problems."
@@ -39,7 +39,7 @@ tests:
       - eval_time: 7m
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'm2:2379', node: m2 }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'm2:2379', node: m2 }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "m2:2379 on node m2 (prod) has been unavailable or flapping for 5 minutes. Do now: Start member m2."
@@ -61,7 +61,7 @@ tests:
       - eval_time: 7m
         alertname: EtcdEndpointDown
         exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'm2:2379', node: m2 }
+          - exp_labels: { severity: warning, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'm2:2379', node: m2 }
             exp_annotations:
               summary: "etcd endpoint is unavailable."
               description: "m2:2379 on node m2 (prod) has been unavailable or flapping for 5 minutes. Do now: Repair the DNS server."

@@ -115,7 +115,7 @@ tests:
       - eval_time: 9m
         alertname: EtcdClusterNotMonitored
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
+          - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster is no longer monitored and may be down."
               description: "Cluster prod is no longer monitored and may be down: the scrapes of all its exporters have failed for 3 minutes. Do now: Check etcd first, with etcd-probe-exporter check or etcdctl endpoint health from another host. Then bring the exporter back."

@@ -79,7 +79,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdEndpointWriteStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
               description: "m-a on node a (prod) is reachable, but writes through it stall (apply_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."
@@ -98,7 +98,7 @@ tests:
       - eval_time: 2m
         alertname: EtcdEndpointWriteStalled
         exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
+          - exp_labels: { severity: critical, etcd_problem: member, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are stalled."
               description: "m-a on node a (prod) is reachable, but writes through it stall (write_stalled). Do now: Check the disk (iostat -x, dmesg) and the peer network of its node, and run etcd-probe-exporter check."

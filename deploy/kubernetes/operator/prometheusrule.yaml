@@ -75,6 +75,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster is no longer monitored and may be down.
@@ -116,6 +117,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeExporterDown
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter is down.
@@ -146,6 +148,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeShardMissing
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter shards are missing.
@@ -173,6 +176,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeShardsDisagree
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter shards disagree on the number of shards.
@@ -201,6 +205,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeStale
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
@@ -224,6 +229,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeInternalError
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter is reporting internal errors.
@@ -243,6 +249,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeConfigRefused
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter failed to reload its configuration.
@@ -271,6 +278,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: Disk probe reports a slow etcd disk.
@@ -305,6 +313,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
         namespace: kube-system
       annotations:
         summary: etcd disk is almost full.
@@ -325,6 +334,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDiskSpaceLow
         namespace: kube-system
       annotations:
         summary: etcd disk is running out of space.
@@ -347,6 +357,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeBucketsMissing
         namespace: kube-system
       annotations:
         summary: Classic histogram buckets are missing for etcd-probe-exporter.
@@ -504,6 +515,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster writes are failing on all endpoints.
@@ -535,6 +547,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster linearizable reads are failing on all endpoints.
@@ -567,6 +580,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster has lost quorum.
@@ -602,6 +616,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster has no leader.
@@ -634,6 +649,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
@@ -682,6 +698,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: Writes through an etcd endpoint are stalled.
@@ -721,6 +738,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: etcd member disk is stalled.
@@ -756,6 +774,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: Linearizable reads through an etcd endpoint are stalled.
@@ -793,6 +812,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: Lease renewals through an etcd endpoint are failing.
@@ -823,6 +843,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster has a confirmed split brain.
@@ -853,6 +874,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster violated a consistency guarantee.
@@ -888,6 +910,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster went back to an earlier revision.
@@ -926,6 +949,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster has a NOSPACE alarm.
@@ -959,6 +983,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster has a CORRUPT alarm.
@@ -1010,6 +1035,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: etcd cluster cannot tolerate another member failure.
@@ -1053,6 +1079,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd cluster writes timed out on all endpoints.
@@ -1077,6 +1104,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdSplitBrain
         namespace: kube-system
       annotations:
         summary: etcd cluster may have a split brain.
@@ -1112,6 +1140,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdStaleLeader
         namespace: kube-system
       annotations:
         summary: etcd member is a stale leader.
@@ -1150,6 +1179,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd cluster has frequent leader changes.
@@ -1178,6 +1208,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdTermDivergence
         namespace: kube-system
       annotations:
         summary: etcd members are at different raft terms.
@@ -1207,6 +1238,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdMemberListMismatch
         namespace: kube-system
       annotations:
         summary: Probed endpoints do not match the etcd member list.
@@ -1236,6 +1268,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdVersionsDiffer
         namespace: kube-system
       annotations:
         summary: etcd members are running different versions.
@@ -1277,6 +1310,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: etcd member accepts clients but has no leader.
@@ -1312,6 +1346,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: Watches through an etcd endpoint are not delivering events.
@@ -1345,6 +1380,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeExporterIsolated
         namespace: kube-system
       annotations:
         summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
@@ -1378,6 +1414,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: etcd endpoint is unavailable.
@@ -1410,6 +1447,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdLeaseFailing
         namespace: kube-system
       annotations:
         summary: etcd lease expired early or failed to expire.
@@ -1440,6 +1478,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdLargePacketsLost
         namespace: kube-system
       annotations:
         summary: Large packets to or from an etcd endpoint are being dropped.
@@ -1483,6 +1522,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: Writes through an etcd endpoint are slow.
@@ -1670,6 +1710,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: outage
         namespace: kube-system
       annotations:
         summary: etcd cluster is burning its write error budget very fast.
@@ -1704,6 +1745,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd cluster is burning its write error budget too fast.
@@ -1740,6 +1782,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd cluster is burning its write latency budget very fast.
@@ -1774,6 +1817,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd cluster is burning its write latency budget too fast.
@@ -1814,6 +1858,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
         namespace: kube-system
       annotations:
         summary: etcd database is about to reach its quota.
@@ -1844,6 +1889,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseFillingUp
         namespace: kube-system
       annotations:
         summary: etcd database is projected to reach its quota within hours.
@@ -1875,6 +1921,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseGrowing
         namespace: kube-system
       annotations:
         summary: etcd database is projected to reach its quota within days.
@@ -1899,6 +1946,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdWatchStarved
         namespace: kube-system
       annotations:
         summary: Large range reads are delaying watches on an etcd endpoint.
@@ -1938,6 +1986,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdLearnerLagging
         namespace: kube-system
       annotations:
         summary: etcd learner is lagging or has not been promoted.
@@ -1992,6 +2041,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
         namespace: kube-system
       annotations:
         summary: etcd or exporter TLS certificate is about to expire.
@@ -2017,6 +2067,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdCertificateExpiring
         namespace: kube-system
       annotations:
         summary: etcd or exporter TLS certificate expires soon.
@@ -2046,6 +2097,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdBackupOld
         namespace: kube-system
       annotations:
         summary: etcd cluster has no recent backup.
@@ -2071,6 +2123,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdBackupSmall
         namespace: kube-system
       annotations:
         summary: Newest etcd backup is unusually small.
@@ -2203,6 +2256,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd member WAL fsync latency is high.
@@ -2242,6 +2296,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd member WAL fsync latency is very high.
@@ -2276,6 +2331,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
@@ -2302,6 +2358,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
@@ -2337,6 +2394,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         stalls: recurring
         namespace: kube-system
       annotations:
@@ -2366,6 +2424,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd member backend commit latency is high.
@@ -2405,6 +2464,7 @@ spec:
       keep_firing_for: 30m
       labels:
         severity: critical
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd member backend commit latency is very high.
@@ -2448,6 +2508,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: member
         namespace: kube-system
       annotations:
         summary: etcd member disk is stalled.
@@ -2512,6 +2573,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDiskMetricsMissing
         namespace: kube-system
       annotations:
         summary: The disk alerts of an etcd cluster have no data.
@@ -2537,6 +2599,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdProbeBucketsMissing
         namespace: kube-system
       annotations:
         summary: Classic histogram buckets are missing for an etcd member.
@@ -2567,6 +2630,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: slowness
         namespace: kube-system
       annotations:
         summary: etcd leader is sending heartbeats late.
@@ -2604,6 +2668,7 @@ spec:
       keep_firing_for: 1h
       labels:
         severity: warning
+        etcd_problem: EtcdPeerNetworkSlow
         namespace: kube-system
       annotations:
         summary: etcd peer round-trip time is high.
@@ -2637,6 +2702,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdWatchersSlow
         namespace: kube-system
       annotations:
         summary: etcd member has slow watchers.
@@ -2664,6 +2730,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdOpenFilesHigh
         namespace: kube-system
       annotations:
         summary: etcd member is running out of file descriptors.
@@ -2690,6 +2757,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdSnapshotSendFailing
         namespace: kube-system
       annotations:
         summary: etcd leader is failing to send a snapshot.
@@ -2722,6 +2790,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseQuotaLow
         namespace: kube-system
       annotations:
         summary: etcd database is running out of quota.
@@ -2759,6 +2828,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: critical
+        etcd_problem: resources
         namespace: kube-system
       annotations:
         summary: etcd database is about to reach its quota.
@@ -2788,6 +2858,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseFillingUp
         namespace: kube-system
       annotations:
         summary: etcd database is projected to reach its quota within hours.
@@ -2820,6 +2891,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseGrowing
         namespace: kube-system
       annotations:
         summary: etcd database is projected to reach its quota within days.
@@ -2847,6 +2919,7 @@ spec:
       keep_firing_for: 2m
       labels:
         severity: warning
+        etcd_problem: EtcdDatabaseFragmented
         namespace: kube-system
       annotations:
         summary: etcd database is highly fragmented.

@@ -49,7 +49,7 @@ internal sealed partial class RuleFileParser(string fileName, string template)
     private Alert ParseAlert(YamlNode node, IReadOnlyDictionary<string, RunbookSteps> firstSteps)
     {
         var rule = ReadMapping(node, ["alert", "expr", "labels", "annotations", "action"], "role", "for", "keep_firing_for", "first_steps");
-        var labels = ReadMapping(rule["labels"], ["severity"], "stalls");
+        var labels = ReadMapping(rule["labels"], ["severity"], "etcd_problem", "stalls");
         var annotations = ReadMapping(rule["annotations"], ["summary", "description", "dashboard_url"]);
         var name = rule["alert"].ToString();
         var role = Find(rule, "role") ?? "";

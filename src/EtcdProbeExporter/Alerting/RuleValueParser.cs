@@ -20,7 +20,7 @@ internal sealed partial record RuleValueParser(Func<string, (double Number, stri
     public static readonly IReadOnlyList<string> ReservedLabels =
     [
         "job", "instance", "etcd_endpoint", "etcd_member", "node", "alarm_member_id", "member_id", "member_name", "state", "operation",
-        "reason", "side", "kind", "where", "le", "To", "severity", "alertname", "version", "cause", "source",
+        "reason", "side", "kind", "where", "le", "To", "severity", "alertname", "version", "cause", "source", "etcd_problem",
     ];
 
     private static readonly string BucketBoundsDescription =

@@ -10,10 +10,11 @@ public sealed class MinimalRulesTests
     private static readonly List<RuleFiles.Rule> Minimal = [.. RuleFiles.MinimalAlerts];
 
     [Fact]
-    public void Every_rule_has_the_name_severity_duration_and_thresholds_of_a_default_rule() =>
+    public void Every_rule_has_the_name_labels_duration_and_thresholds_of_a_default_rule() =>
         Minimal.Should().NotBeEmpty().And.AllSatisfy(rule => RuleFiles.Alerts.Should().Contain(
             full => full.Alert == rule.Alert
                 && full.Labels["severity"] == rule.Labels["severity"]
+                && full.Labels["etcd_problem"] == rule.Labels["etcd_problem"]
                 && full.For == rule.For
                 && full.KeepFiringFor == (rule.KeepFiringFor == "" ? "2m" : rule.KeepFiringFor)
                 && GetThresholds(rule).IsSubsetOf(GetThresholds(full)),

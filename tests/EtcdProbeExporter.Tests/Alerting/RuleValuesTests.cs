@@ -12,11 +12,11 @@ public sealed class RuleValuesTests
     [InlineData("--set EtcdWalFsyncSlow.page=1s", "wal_fsync_seconds:p99 > 1\n")]
     [InlineData("--set EtcdWalFsyncSlow.page=1s", "1s).")]
     [InlineData("--set EtcdWalFsyncSlow.page_for=3m",
-        "for: 3m\n    keep_firing_for: 30m\n    labels:\n      severity: critical\n    annotations:\n      summary: etcd member WAL")]
+        "for: 3m\n    keep_firing_for: 30m\n    labels:\n      severity: critical\n      etcd_problem: slowness\n")]
     [InlineData("--set EtcdProbeSlowWrites.slow=250ms", "le=\"0.25\"}[5m]")]
     [InlineData("--set EtcdWriteErrorBudgetBurn.allowed=1%", "ratio1h > 14.4 * 0.01\n")]
     [InlineData("--set EtcdEndpointDown.severity=critical",
-        "keep_firing_for: 2m\n    labels:\n      severity: critical\n    annotations:\n      summary: etcd endpoint is")]
+        "severity: critical\n      etcd_problem: member\n    annotations:\n      summary: etcd endpoint is")]
     [InlineData("--set severity.critical=page", "labels:\n      severity: page\n")]
     [InlineData("--set scrape_interval=30s", "for: 40s")]
     [InlineData("--set scrape_interval=60s", "proposals_committed_total[4m]")]
@@ -31,7 +31,7 @@ public sealed class RuleValuesTests
     [InlineData("--set EtcdWalFsyncSlow.page=600ms", "wal_fsyncs_above:increase2m{le=\"1.024\"}")]
     [InlineData("--set election_timeout=50s", "wal_fsyncs_above:increase2m{le=\"8.192\"}")]
     [InlineData("--set cluster_labels=etcd_cluster,env", "diagnosis:info{etcd_cluster=%q,env=%q} > 0)\" $labels.etcd_cluster $labels.env |")]
-    [InlineData("--set labels.team=platform", "severity: critical\n      team: platform\n")]
+    [InlineData("--set labels.team=platform", "etcd_problem: outage\n      team: platform\n")]
     [InlineData("--set labels.shift=24/7", "severity: none\n      shift: \"24/7\"\n")]
     [InlineData("--set keep_firing_for=0s", "for: 5m\n    labels:")]
     [InlineData("--set probe_selector=env=\"a\"", "etcd_probe_cluster_failure_tolerance{env=\"a\"}")]
@@ -69,6 +69,7 @@ public sealed class RuleValuesTests
 
     [Theory]
     [InlineData("severity", "severity is reserved by the rules")]
+    [InlineData("etcd_problem", "etcd_problem is reserved by the rules")]
     [InlineData("etcd_cluster", "etcd_cluster is reserved by the rules")]
     [InlineData("on-call", "invalid label name")]
     public async Task Reserved_or_invalid_custom_label_is_rejected(string name, string reason) =>

@@ -56,6 +56,7 @@ groups:
         for: 3m
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster is no longer monitored and may be down.
           description: >-
@@ -89,6 +90,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeExporterDown
         annotations:
           summary: etcd-probe-exporter is down.
           description: >-
@@ -115,6 +117,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeShardMissing
         annotations:
           summary: etcd-probe-exporter shards are missing.
           description: >-
@@ -136,6 +139,7 @@ groups:
         for: 30m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeShardsDisagree
         annotations:
           summary: etcd-probe-exporter shards disagree on the number of shards.
           description: >-
@@ -159,6 +163,7 @@ groups:
         for: 1m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeStale
         annotations:
           summary: etcd-probe-exporter has stopped probing or evaluating an endpoint.
           description: >-
@@ -175,6 +180,7 @@ groups:
         for: 0s
         labels:
           severity: warning
+          etcd_problem: EtcdProbeInternalError
         annotations:
           summary: etcd-probe-exporter is reporting internal errors.
           description: >-
@@ -190,6 +196,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeConfigRefused
         annotations:
           summary: etcd-probe-exporter failed to reload its configuration.
           description: >-
@@ -215,6 +222,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: Disk probe reports a slow etcd disk.
           description: >-
@@ -247,6 +255,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: resources
         annotations:
           summary: etcd disk is almost full.
           description: >-
@@ -264,6 +273,7 @@ groups:
         for: 10m
         labels:
           severity: warning
+          etcd_problem: EtcdDiskSpaceLow
         annotations:
           summary: etcd disk is running out of space.
           description: >-
@@ -280,6 +290,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeBucketsMissing
         annotations:
           summary: Classic histogram buckets are missing for etcd-probe-exporter.
           description: >-

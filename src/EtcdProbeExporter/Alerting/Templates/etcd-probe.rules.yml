@@ -170,6 +170,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
@@ -190,6 +191,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster linearizable reads are failing on all endpoints.
           description: >-
@@ -211,6 +213,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster has lost quorum.
           description: >-
@@ -233,6 +236,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster has no leader.
           description: >-
@@ -253,6 +257,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: etcd-probe-exporter cannot probe a cluster because of its own user or configuration.
           description: >-
@@ -287,6 +292,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: Writes through an etcd endpoint are stalled.
           description: >-
@@ -325,6 +331,7 @@ groups:
         for: 20s
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: etcd member disk is stalled.
           description: >-
@@ -345,6 +352,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: Linearizable reads through an etcd endpoint are stalled.
           description: >-
@@ -369,6 +377,7 @@ groups:
         for: 2m
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: Lease renewals through an etcd endpoint are failing.
           description: >-
@@ -388,6 +397,7 @@ groups:
           max by (${cluster_labels}) (etcd_probe_cluster_split_brain{${probe_selector},state="confirmed"}) == 1
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster has a confirmed split brain.
           description: >-
@@ -404,6 +414,7 @@ groups:
           sum by (${cluster_labels, kind}) (rate(etcd_probe_consistency_violations_total{${probe_selector}}[1h])) > 0
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster violated a consistency guarantee.
           description: >-
@@ -423,6 +434,7 @@ groups:
           ${rollbacks}
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster went back to an earlier revision.
           description: >-
@@ -447,6 +459,7 @@ groups:
             or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="no_space"} == 1)
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster has a NOSPACE alarm.
           description: >-
@@ -472,6 +485,7 @@ groups:
             or on (${cluster_labels}) max by (${cluster_labels}) (etcd_probe_endpoint_state{${probe_selector},state="corrupt"} == 1)
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster has a CORRUPT alarm.
           description: >-
@@ -514,6 +528,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          etcd_problem: member
         annotations:
           summary: etcd cluster cannot tolerate another member failure.
           description: >-
@@ -543,6 +558,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd cluster writes timed out on all endpoints.
           description: >-
@@ -559,6 +575,7 @@ groups:
         for: 30s
         labels:
           severity: warning
+          etcd_problem: EtcdSplitBrain
         annotations:
           summary: etcd cluster may have a split brain.
           description: >-
@@ -579,6 +596,7 @@ groups:
         for: 30s
         labels:
           severity: warning
+          etcd_problem: EtcdStaleLeader
         annotations:
           summary: etcd member is a stale leader.
           description: >-
@@ -605,6 +623,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd cluster has frequent leader changes.
           description: >-
@@ -621,6 +640,7 @@ groups:
         for: 2m
         labels:
           severity: warning
+          etcd_problem: EtcdTermDivergence
         annotations:
           summary: etcd members are at different raft terms.
           description: >-
@@ -637,6 +657,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdMemberListMismatch
         annotations:
           summary: Probed endpoints do not match the etcd member list.
           description: >-
@@ -660,6 +681,7 @@ groups:
         for: 1h
         labels:
           severity: warning
+          etcd_problem: EtcdVersionsDiffer
         annotations:
           summary: etcd members are running different versions.
           description: >-
@@ -688,6 +710,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: etcd member accepts clients but has no leader.
           description: >-
@@ -709,6 +732,7 @@ groups:
         for: 2m
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: Watches through an etcd endpoint are not delivering events.
           description: >-
@@ -727,6 +751,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeExporterIsolated
         annotations:
           summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
           description: >-
@@ -753,6 +778,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          etcd_problem: member
         annotations:
           summary: etcd endpoint is unavailable.
           description: >-
@@ -808,6 +834,7 @@ groups:
         for: 1m
         labels:
           severity: warning
+          etcd_problem: EtcdLeaseFailing
         annotations:
           summary: etcd lease expired early or failed to expire.
           description: >-
@@ -822,6 +849,7 @@ groups:
         for: 1m
         labels:
           severity: warning
+          etcd_problem: EtcdLargePacketsLost
         annotations:
           summary: Large packets to or from an etcd endpoint are being dropped.
           description: >-
@@ -851,6 +879,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: Writes through an etcd endpoint are slow.
           description: >-
@@ -1031,6 +1060,7 @@ groups:
         for: 2m
         labels:
           severity: critical
+          etcd_problem: outage
         annotations:
           summary: etcd cluster is burning its write error budget very fast.
           description: >-
@@ -1053,6 +1083,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd cluster is burning its write error budget too fast.
           description: >-
@@ -1076,6 +1107,7 @@ groups:
         keep_firing_for: 30m
         labels:
           severity: critical
+          etcd_problem: slowness
         annotations:
           summary: etcd cluster is burning its write latency budget very fast.
           description: >-
@@ -1099,6 +1131,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd cluster is burning its write latency budget too fast.
           description: >-
@@ -1125,6 +1158,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: resources
         annotations:
           summary: etcd database is about to reach its quota.
           description: >-
@@ -1148,6 +1182,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdDatabaseFillingUp
         annotations:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
@@ -1167,6 +1202,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdDatabaseGrowing
         annotations:
           summary: etcd database is projected to reach its quota within days.
           description: >-
@@ -1184,6 +1220,7 @@ groups:
         for: 1m
         labels:
           severity: warning
+          etcd_problem: EtcdWatchStarved
         annotations:
           summary: Large range reads are delaying watches on an etcd endpoint.
           description: >-
@@ -1206,6 +1243,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdLearnerLagging
         annotations:
           summary: etcd learner is lagging or has not been promoted.
           description: >-
@@ -1246,6 +1284,7 @@ groups:
         for: 5m
         labels:
           severity: critical
+          etcd_problem: resources
         annotations:
           summary: etcd or exporter TLS certificate is about to expire.
           description: >-
@@ -1267,6 +1306,7 @@ groups:
         for: 1h
         labels:
           severity: warning
+          etcd_problem: EtcdCertificateExpiring
         annotations:
           summary: etcd or exporter TLS certificate expires soon.
           description: >-
@@ -1286,6 +1326,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdBackupOld
         annotations:
           summary: etcd cluster has no recent backup.
           description: >-
@@ -1305,6 +1346,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdBackupSmall
         annotations:
           summary: Newest etcd backup is unusually small.
           description: >-

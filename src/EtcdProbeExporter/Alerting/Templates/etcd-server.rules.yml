@@ -121,6 +121,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd member WAL fsync latency is high.
           description: >-
@@ -146,6 +147,7 @@ groups:
         keep_firing_for: 30m
         labels:
           severity: critical
+          etcd_problem: slowness
         annotations:
           summary: etcd member WAL fsync latency is very high.
           description: >-
@@ -164,6 +166,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd member WAL fsync stalled for long enough that clients can lose their leases.
           description: >-
@@ -183,6 +186,7 @@ groups:
         keep_firing_for: 30m
         labels:
           severity: critical
+          etcd_problem: slowness
         annotations:
           summary: etcd member WAL fsync keeps stalling for long enough that clients can lose their leases.
           description: >-
@@ -204,6 +208,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
           stalls: recurring
         annotations:
           summary: etcd member WAL fsync stalls repeatedly.
@@ -224,6 +229,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd member backend commit latency is high.
           description: >-
@@ -247,6 +253,7 @@ groups:
         keep_firing_for: 30m
         labels:
           severity: critical
+          etcd_problem: slowness
         annotations:
           summary: etcd member backend commit latency is very high.
           description: >-
@@ -272,6 +279,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          etcd_problem: member
         annotations:
           summary: etcd member disk is stalled.
           description: >-
@@ -319,6 +327,7 @@ groups:
         for: 10m
         labels:
           severity: warning
+          etcd_problem: EtcdDiskMetricsMissing
         annotations:
           summary: The disk alerts of an etcd cluster have no data.
           description: >-
@@ -338,6 +347,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdProbeBucketsMissing
         annotations:
           summary: Classic histogram buckets are missing for an etcd member.
           description: >-
@@ -361,6 +371,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: slowness
         annotations:
           summary: etcd leader is sending heartbeats late.
           description: >-
@@ -385,6 +396,7 @@ groups:
         keep_firing_for: 1h
         labels:
           severity: warning
+          etcd_problem: EtcdPeerNetworkSlow
         annotations:
           summary: etcd peer round-trip time is high.
           description: >-
@@ -404,6 +416,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdWatchersSlow
         annotations:
           summary: etcd member has slow watchers.
           description: >-
@@ -424,6 +437,7 @@ groups:
         for: 1m
         labels:
           severity: warning
+          etcd_problem: EtcdOpenFilesHigh
         annotations:
           summary: etcd member is running out of file descriptors.
           description: >-
@@ -442,6 +456,7 @@ groups:
           ${end_with_node}
         labels:
           severity: warning
+          etcd_problem: EtcdSnapshotSendFailing
         annotations:
           summary: etcd leader is failing to send a snapshot.
           description: >-
@@ -460,6 +475,7 @@ groups:
         for: 10m
         labels:
           severity: warning
+          etcd_problem: EtcdDatabaseQuotaLow
         annotations:
           summary: etcd database is running out of quota.
           description: >-
@@ -481,6 +497,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          etcd_problem: resources
         annotations:
           summary: etcd database is about to reach its quota.
           description: >-
@@ -500,6 +517,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdDatabaseFillingUp
         annotations:
           summary: etcd database is projected to reach its quota within hours.
           description: >-
@@ -521,6 +539,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          etcd_problem: EtcdDatabaseGrowing
         annotations:
           summary: etcd database is projected to reach its quota within days.
           description: >-
@@ -538,6 +557,7 @@ groups:
         for: 1h
         labels:
           severity: warning
+          etcd_problem: EtcdDatabaseFragmented
         annotations:
           summary: etcd database is highly fragmented.
           description: >-
