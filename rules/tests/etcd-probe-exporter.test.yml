@@ -20,7 +20,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
       - eval_time: 40m
@@ -39,7 +39,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: 'x:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
   - name: 'EtcdProbeExporterDown fires when no exporter was ever scraped, and ignores other targets that are down'
@@ -54,7 +54,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Prometheus has no metrics from any etcd-probe-exporter, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              description: "Prometheus has no metrics from any etcd-probe-exporter, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
   - name: 'A replaced pod counts as a missing exporter only if its members are no longer probed'
@@ -87,7 +87,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdProbeExporterDown, job: any, instance: '10.1.0.3:10379' }
             exp_annotations:
               summary: "etcd-probe-exporter is down."
-              description: "Exporter 10.1.0.3:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              description: "Exporter 10.1.0.3:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
               runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
   - name: 'An upgrade does not count as a missing exporter'

@@ -124,7 +124,8 @@ spec:
         description: >-
           {{ if $labels.instance }}Exporter {{ $labels.instance }} (job {{ $labels.job }}) has been down for 5 minutes{{ else }}Prometheus has
           no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire.
-          Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting.
+          Do now: Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid
+          setting.
         runbook_url: >-
           {{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterDown{{ else }}etcd-probe-exporter
           runbook EtcdProbeExporterDown{{ end }}

@@ -100,7 +100,7 @@ groups:
           dashboard_url: /d/etcd-probe-overview
         action: repair
         first_steps:
-          otherwise: "Start the exporter again. If it exits immediately, its log output names the invalid setting."
+          otherwise: "Start the exporter again, unless you removed it on purpose. If it exits immediately, its log output names the invalid setting."
       # The range bridges restarts, so that a long rolling update does not fire. While the totals differ, only the shards below the lowest are
       # expected.
       # The value is the number of missing shards. Replicas of one shard count once, and unsharded exporters do not count.
