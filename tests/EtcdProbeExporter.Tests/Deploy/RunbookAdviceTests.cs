@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>Stopping a client is an outage for its users, so the runbooks state a condition for it, unless it protects data.</summary>
+/// <summary>Checks the runbooks' advice about space and load. Stopping a client is an outage, so that advice needs a condition.</summary>
 public sealed class RunbookAdviceTests
 {
     private static readonly string[] DataProtectionPages = ["EtcdDataRolledBack", "EtcdSplitBrain", "Restore"];
@@ -33,6 +33,11 @@ public sealed class RunbookAdviceTests
     [InlineData("EtcdSplitBrain", "1. Stop all clients that write.")]
     [InlineData("Restore", "Stop other clients manually.")]
     public void Step_that_protects_data_has_no_condition(string page, string step) => Read(page).Should().Contain(step);
+
+    [Fact]
+    public void Quiet_time_of_a_defragmentation_is_left_to_the_manual() =>
+        Read("DatabaseSpace").Split("### Alerts during a defragmentation\n")[1].Split('\n')[0].Should()
+            .Contain("docs/maintenance.md").And.NotMatchRegex(@"minutes|\d+s");
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(Repository.Root, "rules/runbooks", page + ".md"));
 }
