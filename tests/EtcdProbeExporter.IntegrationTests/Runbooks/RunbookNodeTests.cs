@@ -87,7 +87,7 @@ public sealed class RunbookNodeTests
         await cluster.PasteAsync(lost, Restart).SucceedsAsync();
         await cluster.PasteAsync(node, "etcd_check_others").SucceedsAsync();
         await cluster.PasteAsync(node, NameLostMember, RemoveLostMember).StopsAsync("STOP: m1 still responds");
-        var output = await cluster.PasteAsync(node, "COMPACTED=yes", Defragment).SucceedsAsync();
+        var output = await cluster.PasteAsync(node, Defragment).SucceedsAsync();
         output.Should().Contain("Finished defragmenting", Exactly.Thrice());
 
         await lost.StopEtcdAsync();

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Nodes;
@@ -30,13 +31,6 @@ public sealed partial class RunbookRemediationTests
             .And.Contain("\"dbSizeInUse\":").And.MatchRegex(@"\n +2 +400 kB .* /app/events/\n");
         await node.RunAsync("rm /var/tmp/etcd-before-compaction-*.db");
 
-        // Without free pages, the size in use stays near the file size until some writes after the compaction.
-        // As in the runbook, each command has one endpoint. With several, etcdctl can fail with "invalid auth token".
-        foreach (var voter in cluster.Nodes.Take(3))
-        {
-            await cluster.EtcdctlAsync(node, $"defrag --endpoints {voter.Endpoint}");
-        }
-
         var output = await cluster.PasteAsync(node, Compact, Defragment).SucceedsAsync();
 
         DefragmentedMemberRegex().Matches(output).Select(m => m.Groups[1].Value).Should().HaveCount(3, output).And.OnlyHaveUniqueItems()
@@ -55,7 +49,7 @@ public sealed partial class RunbookRemediationTests
     }
 
     [NodeFact]
-    public async Task NoSpace_from_live_data_skips_defragmentation_and_is_fixed_by_raising_the_quota()
+    public async Task NoSpace_from_live_data_outlasts_a_defragmentation_and_is_fixed_by_raising_the_quota()
     {
         await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian, NodeLayout.ConfigFile, NodeLayout.Debian], SmallQuota);
         var first = cluster.Nodes[0];
@@ -73,7 +67,7 @@ public sealed partial class RunbookRemediationTests
         await first.InstallExporterAsync();
         (await cluster.PasteAsync(first, SaveDatabase, ShowUsage).SucceedsAsync()).Should()
             .Contain("Live data takes most of the space, mainly under job-:");
-        (await cluster.PasteAsync(first, Defragment).SucceedsAsync()).Should().Contain("bytes in use").And.NotContain("Finished");
+        await cluster.PasteAsync(first, Defragment).SucceedsAsync();
         await cluster.PasteAsync(first, DisarmNoSpace).StopsAsync("database space exceeded");
 
         foreach (var node in cluster.Nodes)
@@ -87,6 +81,33 @@ public sealed partial class RunbookRemediationTests
         await cluster.PasteAsync(first, DisarmNoSpace).SucceedsAsync();
         (await cluster.EtcdctlAsync(first, "get known")).Should().Be("known\nbefore\n");
         (await cluster.EtcdctlAsync(first, "put known after")).Should().StartWith("OK");
+    }
+
+    /// <summary>A compaction removes the renewals between the values, and etcd counts the pages that they shared as in use.</summary>
+    [NodeFact]
+    public async Task Member_with_half_empty_pages_is_defragmented()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("""
+            for round in {1..20}; do
+              {
+                echo
+                for i in {1..60}; do printf 'put /data/%s-%s %0300d\nput /leases/%s %0400d\n' $round $i 0 $i 0; done
+                printf '\n\n'
+              } | etcdctl txn
+              etcdctl compact --physical $((round + 1))
+            done
+            """);
+        var (size, inUse) = (await ReadSizeAsync("dbSize"), await ReadSizeAsync("dbSizeInUse"));
+        inUse.Should().BeGreaterThan(size * 9 / 10, "etcd reports almost no free space");
+
+        await cluster.PasteAsync(node, Defragment).SucceedsAsync();
+
+        (await ReadSizeAsync("dbSize")).Should().BeLessThan(size * 6 / 10);
+
+        async Task<long> ReadSizeAsync(string field) => long.Parse(
+            await node.RunAsync($"etcdctl endpoint status -w json | grep -oP '\"{field}\":\\K\\d+'"), CultureInfo.InvariantCulture);
     }
 
     [NodeFact(Requirements.Kubernetes)]
