@@ -13,6 +13,11 @@ etcd:
   # With TLS, change the URLs to https, and name a Secret in the exporter's namespace that has ca.crt, tls.crt and tls.key.
   # With authentication, the certificate's common name must be a user that can read and write /etcd-probe/.
   # existingSecret: etcd-client
+  # Bitnami's chart enables authentication by default, and generates a password for root. Create a user that can read and write
+  # /etcd-probe/, and put its password under the key "password" of a Secret in the exporter's namespace.
+  # auth: {username: prober, existingSecret: etcd-prober}
+  # Milvus sets etcd's election timeout to 2.5s. Repeat it here, and as election_timeout in prometheusRule.settings.
+  # probe: {election_timeout: 2500ms}
 
 kubePrometheusStack:
   release: kube-prometheus-stack # EDIT: the stack's Helm release name (helm list -A)
