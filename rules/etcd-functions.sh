@@ -31,8 +31,11 @@ etcd_down() { [ -z "$(pgrep -x etcd)" ]; }
 # Succeeds if etcd is kubeadm's static pod.
 etcd_is_pod() { [ -e $MANIFEST ] || [ -e $PARKED ]; }
 
-# Fails on OpenShift.
-etcd_unmanaged() { [ ! -d /etc/kubernetes/static-pod-resources ] || fail "an operator manages etcd here; see the runbook OpenShift"; }
+# Fails on OpenShift, and while etcdctl is connected to a StatefulSet.
+etcd_unmanaged() {
+  [ -z "${STATEFULSET:-}" ] || fail "this shell is connected to a StatefulSet, whose steps are in the runbook Platforms" || return
+  [ ! -d /etc/kubernetes/static-pod-resources ] || fail "an operator manages etcd here; see the runbook OpenShift"
+}
 
 # unit_property NAME: prints a property of etcd's unit.
 unit_property() { systemctl show "$UNIT" -p "$1" | cut -d= -f2-; }

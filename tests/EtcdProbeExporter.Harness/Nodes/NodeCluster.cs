@@ -8,6 +8,13 @@ internal sealed class NodeCluster : IAsyncDisposable
 {
     public const string KubeadmConfig = "/etc/kubernetes/kubeadm.yaml";
 
+    /// <summary>
+    /// One member can reject a simple token that another has just issued: https://github.com/etcd-io/etcd/issues/18437. Any file that is
+    /// the same on all nodes can be the key.
+    /// </summary>
+    public static readonly (string Flag, string Value) SignedTokens =
+        ("auth-token", "jwt,priv-key=/run/node/etcd.service,sign-method=HS256");
+
     private readonly DirectoryInfo _shared = Directory.CreateTempSubdirectory("etcd-probe-nodes-");
     private readonly List<SimulatedNode> _nodes = [];
     private readonly EtcdRelease _release;
@@ -19,11 +26,31 @@ internal sealed class NodeCluster : IAsyncDisposable
     /// <summary>The password of etcd's root user, or null if authentication is disabled.</summary>
     public string? Password { get; private set; }
 
+    /// <summary>The operator's machine, which has kubectl and no route to the pods. Null unless the cluster is a StatefulSet.</summary>
+    public SimulatedNode? Workstation { get; private set; }
+
+    /// <summary>Whether the cluster is a StatefulSet that requires client certificates.</summary>
+    public bool HasPodTls { get; private set; }
+
     /// <summary>An etcdctl command line with credentials. It connects to the node that runs it.</summary>
-    public string Etcdctl => "etcdctl" + (Password is null ? "" : $" --user root:{Password}") + (_nodes[0].Layout == NodeLayout.Kubeadm
-        ? " --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/apiserver-etcd-client.crt"
-            + " --key /etc/kubernetes/pki/apiserver-etcd-client.key"
-        : "");
+    public string Etcdctl => "etcdctl" + (Password is null ? "" : $" --user root:{Password}") + TlsFlags;
+
+    private string TlsFlags
+    {
+        get
+        {
+            const string Pki = StatefulSetSetup.Certificates;
+            if (HasPodTls)
+            {
+                return $" --cacert {Pki}/ca.crt --cert {Pki}/root.crt --key {Pki}/root.key";
+            }
+
+            return _nodes[0].Layout == NodeLayout.Kubeadm
+                ? " --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/apiserver-etcd-client.crt"
+                    + " --key /etc/kubernetes/pki/apiserver-etcd-client.key"
+                : "";
+        }
+    }
 
     private string InitialCluster => string.Join(',', _nodes.Select(node => $"{node.Name}={node.PeerUrl}"));
 
@@ -48,39 +75,28 @@ internal sealed class NodeCluster : IAsyncDisposable
     public static Task<NodeCluster> StartWithDefaultsAsync(EtcdRelease release) =>
         CreateAsync(release, async cluster => await (await cluster.AddNodeAsync(NodeLayout.Debian)).StartEtcdAsync());
 
-    /// <summary>
-    /// Starts three members that have the names and URLs of the pods etcd-0 to etcd-2, as in etcd's guide for Kubernetes. The first node
-    /// gets the stand-in for kubectl.
-    /// </summary>
-    /// <param name="advertise">Returns a node's client URLs, if they do not have the name of its pod.</param>
-    public static Task<NodeCluster> StartStatefulSetAsync(Func<SimulatedNode, string>? advertise = null) =>
+    /// <summary>Starts three members that have the names and URLs of the pods etcd-0 to etcd-2, and a <see cref="Workstation"/>.</summary>
+    /// <param name="hasTls">Whether the members require client certificates.</param>
+    /// <param name="settings">Returns further settings for a pod.</param>
+    public static Task<NodeCluster> StartStatefulSetAsync(
+        bool hasTls = false, Func<SimulatedNode, (string Flag, string Value)[]>? settings = null) =>
         CreateAsync(EtcdRelease.UnderTest, async cluster =>
         {
-            string[] pods = ["etcd-0", "etcd-1", "etcd-2"];
-            var peers = string.Join(',', pods.Select(pod => $"{pod}=http://{pod}.etcd:2380"));
-            foreach (var pod in pods)
+            cluster.HasPodTls = hasTls;
+            cluster.Workstation = await SimulatedNode.StartAsync(9, NodeLayout.Debian, cluster._release, cluster._shared.FullName);
+            await StatefulSetSetup.PrepareWorkstationAsync(cluster.Workstation);
+            if (hasTls)
             {
-                var node = await cluster.AddNodeAsync(NodeLayout.Debian);
-                var clientUrls = advertise?.Invoke(node) ?? $"http://{pod}.etcd:2379";
-                await node.RunAsync(@"printf '%s\n' '10.0.0.1 etcd-0.etcd' '10.0.0.2 etcd-1.etcd' '10.0.0.3 etcd-2.etcd' >/etc/hosts");
-                await node.ConfigureAsync(
-                    ("name", pod), ("initial-cluster", peers),
-                    ("listen-peer-urls", "http://0.0.0.0:2380"), ("initial-advertise-peer-urls", $"http://{pod}.etcd:2380"),
-                    ("listen-client-urls", "http://0.0.0.0:2379"), ("advertise-client-urls", clientUrls));
-
-                // One member can reject a simple token that another has just issued: https://github.com/etcd-io/etcd/issues/18437
-                await node.RunAsync("echo secret >/etc/etcd/jwt.key");
-                await node.ConfigureAsync(("auth-token", "jwt,priv-key=/etc/etcd/jwt.key,sign-method=HS256"), ("bcrypt-cost", "4"));
+                await StatefulSetSetup.CreateCertificatesAsync(cluster.Workstation);
             }
 
-            await cluster._nodes[0].RunAsync($"""
-                install '{Repository.Root}/tests/EtcdProbeExporter.Harness/Nodes/kubectl.sh' /run/node/bin/kubectl
-                mkdir /run/node/statefulset
-                cd /run/node/statefulset
-                echo RollingUpdate >strategy
-                echo 3 >updated
-                touch deleted
-                """);
+            for (var i = 0; i < 3; i++)
+            {
+                var node = await cluster.AddNodeAsync(NodeLayout.Debian);
+                await StatefulSetSetup.PreparePodAsync(node, hasTls);
+                await node.ConfigureAsync(settings?.Invoke(node) ?? []);
+            }
+
             await Task.WhenAll(cluster._nodes.Select(node => node.StartEtcdAsync()));
         });
 
@@ -96,7 +112,7 @@ internal sealed class NodeCluster : IAsyncDisposable
 
     public async Task EnableAuthenticationAsync()
     {
-        await _nodes[0].RunAsync("etcdctl user add root:secret; etcdctl user grant-role root root; etcdctl auth enable");
+        await _nodes[0].RunAsync($"{Etcdctl} user add root:secret; {Etcdctl} user grant-role root root; {Etcdctl} auth enable");
         Password = "secret";
     }
 
@@ -118,6 +134,11 @@ internal sealed class NodeCluster : IAsyncDisposable
         foreach (var node in _nodes)
         {
             await node.DisposeAsync();
+        }
+
+        if (Workstation is not null)
+        {
+            await Workstation.DisposeAsync();
         }
 
         _shared.Delete(recursive: true);

@@ -52,9 +52,9 @@ public sealed class RunbookCommandTests
             new ParallelOptions { MaxDegreeOfParallelism = 3 },
             async (command, _) => problems.Enqueue(await RunAsync(command, "")));
 
-        // These commands change the leader or the membership, which would disturb the others.
+        // These commands change the leader or the membership, which would disturb the others. RunbookConnectionTests removes a member.
         await using var learner = await etcd.AddLearnerAsync();
-        foreach (var command in commands[true])
+        foreach (var command in commands[true].Where(command => !command.Text.Contains(" remove ", StringComparison.Ordinal)))
         {
             if (command.Text.Contains(" promote ", StringComparison.Ordinal))
             {

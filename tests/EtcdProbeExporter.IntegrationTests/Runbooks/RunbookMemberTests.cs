@@ -110,6 +110,21 @@ public sealed class RunbookMemberTests
         await cluster.ReplaceMemberAsync(lost, others);
     }
 
+    /// <summary>The block can be pasted long after the member list was read, when the member has joined after all.</summary>
+    [NodeFact]
+    public async Task Member_that_has_started_is_not_removed_as_a_failed_join()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var learner = await cluster.AddLearnerAsync();
+        var id = await cluster.EtcdctlAsync(cluster.Nodes[0], $"member list | grep {learner.PeerUrl} | cut -d, -f1");
+        var remove = ReadBlocks("EtcdMemberListMismatch").Single(block => block.Contains("member remove", StringComparison.Ordinal));
+
+        var result = await cluster.Nodes[0].PasteAsync($"MEMBER_ID={id}{remove}");
+
+        result.Succeeded.Should().BeFalse();
+        (await cluster.EtcdctlAsync(cluster.Nodes[0], "member list")).Should().Contain(learner.PeerUrl);
+    }
+
     [NodeFact("3.4", "3.5", "strace")]
     public async Task Slow_disk_logs_the_line_that_the_runbook_names_with_both_loggers()
     {
@@ -158,7 +173,7 @@ public sealed class RunbookMemberTests
     {
         var known = typeof(RunbookProcedures).GetProperties().Select(property => property.GetValue(null)).OfType<string>();
 
-        Pages.SelectMany(ReadBlocks).Except(known).Except(StatefulSetBlocks).Should().BeEmpty();
+        Pages.SelectMany(ReadBlocks).Except(known).Should().BeEmpty();
     }
 
     /// <summary>

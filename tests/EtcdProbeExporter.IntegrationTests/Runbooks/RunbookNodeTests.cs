@@ -90,11 +90,15 @@ public sealed class RunbookNodeTests
         var output = await cluster.PasteAsync(node, Defragment).SucceedsAsync();
         output.Should().Contain("Finished defragmenting", Exactly.Thrice());
 
+        // The loopback URL stands for a load balancer, which can answer in place of the damaged member.
+        var balanced = $"ETCDCTL_ENDPOINTS=127.0.0.1:2379,{node.Endpoint},{cluster.Nodes[2].Endpoint}";
+        await cluster.PasteAsync(node, balanced, DisarmCorrupt).StopsAsync("does not list each one once");
+
         await lost.StopEtcdAsync();
         await cluster.WaitUntilServingAsync(cluster.Nodes.Skip(1));
 
         (await cluster.PasteAsync(node, connect, Restart).StopsAsync("STOP: this member is unhealthy")).Should().Contain(lost.PeerUrl);
-        await cluster.PasteAsync(node, connect, Defragment).StopsAsync("is down, or ETCDCTL_ENDPOINTS lacks its own address");
+        await cluster.PasteAsync(node, Defragment).StopsAsync("STOP: a voting member is down");
         await cluster.PasteAsync(node, connect, NameLostMember, RemoveLostMember).SucceedsAsync();
 
         // A member has no name until it starts.

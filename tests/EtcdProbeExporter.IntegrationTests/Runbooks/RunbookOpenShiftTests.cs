@@ -25,7 +25,7 @@ public sealed class RunbookOpenShiftTests
     /// <summary>The blocks that change nothing, apart from a test lease. Any other block, including a new one, must stop.</summary>
     private static string[] HarmlessBlocks =>
     [
-        Connect, LogIn, NameMember, ShowSizes, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
+        Connect, LogIn, NameMember, NamePod, ShowUsage, ShowStatus, RestoreVariables, TestWrite, ShowCertificate, ShowAlarms, ShowHashes,
         NameSnapshotSource, NameSnapshot, CheckSnapshot, NameLostMember, ExporterFunction, InspectSnapshot, ShowRevisions, CompareOldData,
         CheckApiServer, ShowWriters,
     ];
@@ -86,7 +86,7 @@ public sealed class RunbookOpenShiftTests
         var node = cluster.Nodes[0];
         var before = await node.RunAsync(PrintState);
 
-        var procedures = Pages.SelectMany(ReadBlocks).Except(HarmlessBlocks).Except(StatefulSetBlocks);
+        var procedures = Pages.SelectMany(ReadBlocks).Except(HarmlessBlocks).Except(StatefulSetProcedures);
         foreach (var block in procedures.Concat(["etcd_stop", "etcd_start"]))
         {
             // Loading the functions prints the pointer too, so only the output after the marker counts.

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness.Nodes;
 
 namespace EtcdProbeExporter.IntegrationTests.Runbooks;
@@ -33,12 +34,21 @@ internal static class RunbookProcedures
 
     public static string Replace => Find("MemberWillNotStart", "has rejoined");
 
-    /// <summary>The blocks for etcd in a StatefulSet, which run on a workstation instead of a member's node.</summary>
-    public static IEnumerable<string> StatefulSetBlocks => Pages.SelectMany(ReadBlocks).Where(block =>
-        block.Contains("STATEFULSET", StringComparison.Ordinal) || block.Contains("$ETCDCTL ", StringComparison.Ordinal)
-        || block.StartsWith("ETCDCTL+=", StringComparison.Ordinal));
+    /// <summary>The blocks that are only for a StatefulSet, and need kubectl.</summary>
+    public static IEnumerable<string> StatefulSetProcedures =>
+    [
+        WrapEtcdctl, ConnectToStatefulSet, UseSecrets, PauseRollingUpdates, ReplacePod, UndoEdit, ResumeRollingUpdates,
+    ];
 
-    public static string ConnectToStatefulSet => Find("Platforms", "HEALTHY_POD=");
+    public static string WrapEtcdctl => Find("Platforms", "port-forward");
+
+    public static string ConnectToStatefulSet => Find("Platforms", "statefulset_connect default");
+
+    public static string UseSecrets => Find("Platforms", "export STATEFULSET_TLS");
+
+    public static string NamePod => Find("MemberWillNotStart", "the failed pod");
+
+    public static string UndoEdit => ReadBlocks("MemberWillNotStart").Single(block => Regex.IsMatch(block, "^kubectl .* edit .*$"));
 
     public static string PauseRollingUpdates => Find("MemberWillNotStart", "\"OnDelete\"");
 
@@ -46,15 +56,11 @@ internal static class RunbookProcedures
 
     public static string ResumeRollingUpdates => Find("MemberWillNotStart", "\"RollingUpdate\"");
 
-    public static string DisarmStatefulSet => Find("MemberWillNotStart", "alarm disarm");
-
     public static string NameLostMember => Find("MemberWillNotStart", "export LOST_MEMBER");
 
     public static string RemoveLostMember => Find("MemberWillNotStart", "has been removed");
 
-    public static string ShowSizes => Find("DatabaseSpace", "(Endpoint|dbSize");
-
-    public static string SaveDatabase => Find("DatabaseSpace", "DB_SNAPSHOT=");
+    public static string SaveDatabase => Find("DatabaseSpace", "DB_MEMBERS=");
 
     public static string ShowUsage => Find("DatabaseSpace", "db-usage");
 
@@ -117,6 +123,9 @@ internal static class RunbookProcedures
     public static IEnumerable<string> ReadBlocks(string page) => ReadPage(page).Split("```").Where((_, i) => i % 2 == 1)
         .Select(Unindent);
 
+    /// <summary>Returns whether the block calls a shell function, which only a member's node has.</summary>
+    public static bool NeedsNode(string block) => Regex.IsMatch(block, @"(^|[ (])(etcd|apiserver)_[a-z]", RegexOptions.Multiline);
+
     /// <summary>Returns the inline code of the page's only table row that contains the text.</summary>
     public static string[] ReadRow(string page, string text) =>
     [
@@ -124,12 +133,25 @@ internal static class RunbookProcedures
             .Split('`').Where((_, i) => i % 2 == 1),
     ];
 
-    /// <summary>Opens a shell on the node, loads the functions, connects to the cluster and pastes the blocks.</summary>
+    /// <summary>Opens a shell on a node or the workstation, connects to the cluster and pastes the blocks.</summary>
     public static Task<PasteResult> PasteAsync(this NodeCluster cluster, SimulatedNode node, params string[] blocks)
     {
-        string[] endpoints = cluster.Nodes.Count == 1 ? ["ETCDCTL_ENDPOINTS=127.0.0.1:2379"] : [];
-        string[] login = cluster.Password is { } password ? [$"{{ {LogIn}; }} <<<{password}"] : [];
-        return node.PasteAsync(string.Join('\n', [Functions, Connect, .. endpoints, .. login, .. blocks]));
+        List<string> connect = node == cluster.Workstation ? [WrapEtcdctl, ConnectToStatefulSet] : [Functions, Connect];
+        if (cluster.Nodes.Count == 1)
+        {
+            connect.Add("ETCDCTL_ENDPOINTS=127.0.0.1:2379");
+        }
+
+        if (cluster.HasPodTls)
+        {
+            connect.Add(UseSecrets);
+        }
+        else if (cluster.Password is { } password)
+        {
+            connect.Add($"{{ {LogIn}; }} <<<{password}");
+        }
+
+        return node.PasteAsync(string.Join('\n', [.. connect, .. blocks]));
     }
 
     /// <summary>Asserts that the last block succeeded and that no block stopped. Returns the output.</summary>
@@ -168,7 +190,8 @@ internal static class RunbookProcedures
     private static string Unindent(string block)
     {
         var fenceIndentation = block[(block.LastIndexOf('\n') + 1)..];
-        return block.Replace($"\n{fenceIndentation}", "\n", StringComparison.Ordinal).Trim('\n');
+        var code = block[block.IndexOf('\n')..]; // The first line can name the language.
+        return code.Replace($"\n{fenceIndentation}", "\n", StringComparison.Ordinal).Trim('\n');
     }
 
     private static string Find(string page, string text) =>

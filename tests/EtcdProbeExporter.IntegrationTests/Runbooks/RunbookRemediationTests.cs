@@ -27,8 +27,8 @@ public sealed partial class RunbookRemediationTests
         var leader = await cluster.GetLeaderAsync();
 
         await node.InstallExporterAsync();
-        (await cluster.PasteAsync(node, ShowAlarms, ShowSizes, SaveDatabase, ShowUsage).SucceedsAsync()).Should().Contain("alarm:NOSPACE")
-            .And.Contain("\"dbSizeInUse\":").And.MatchRegex(@"\n +2 +400 kB .* /app/events/\n");
+        (await cluster.PasteAsync(node, ShowAlarms, SaveDatabase, ShowUsage).SucceedsAsync()).Should().Contain("alarm:NOSPACE")
+            .And.MatchRegex(@"\n +2 +400 kB .* /app/events/\n");
         await node.RunAsync("rm /var/tmp/etcd-before-compaction-*.db");
 
         var output = await cluster.PasteAsync(node, Compact, Defragment).SucceedsAsync();
@@ -81,6 +81,24 @@ public sealed partial class RunbookRemediationTests
         await cluster.PasteAsync(first, DisarmNoSpace).SucceedsAsync();
         (await cluster.EtcdctlAsync(first, "get known")).Should().Be("known\nbefore\n");
         (await cluster.EtcdctlAsync(first, "put known after")).Should().StartWith("OK");
+    }
+
+    [NodeFact]
+    public async Task Compaction_reuses_only_a_snapshot_of_the_same_cluster()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.RunAsync("""
+            etcd --data-dir /srv/other --listen-peer-urls http://127.0.0.1:3380 --listen-client-urls http://127.0.0.1:3379 \
+              --advertise-client-urls http://127.0.0.1:3379 </dev/null >/dev/null 2>&1 &
+            """);
+        await node.WaitUntilAsync("etcdctl --endpoints 127.0.0.1:3379 get health");
+
+        var same = await node.PasteAsync($"{SaveDatabase}\n{Compact}").SucceedsAsync();
+        var other = await node.PasteAsync($"{SaveDatabase}\nexport ETCDCTL_ENDPOINTS=127.0.0.1:3379\n{Compact}").SucceedsAsync();
+
+        same.Should().Contain("Snapshot saved", Exactly.Once());
+        other.Should().Contain("Snapshot saved", Exactly.Twice());
     }
 
     /// <summary>A compaction removes the renewals between the values, and etcd counts the pages that they shared as in use.</summary>
@@ -137,8 +155,8 @@ public sealed partial class RunbookRemediationTests
         await node.PasteAsync($"{Kubectl} -n noisy delete pod known --wait=false").StopsAsync("database space exceeded");
         await node.PasteAsync($"{Kubectl} delete namespace noisy --wait=false").StopsAsync("database space exceeded");
         await node.RunAsync($"{Kubectl} -n noisy delete configmaps --all --wait=false");
-        var repair = await cluster.PasteAsync(node, "DB_SNAPSHOT=$(ls /var/tmp/*.db)", Compact, Defragment, DisarmNoSpace).SucceedsAsync();
-        repair.Should().Contain("Finished defragmenting").And.NotContain("Snapshot saved", "the analyzed snapshot is the backup");
+        var repair = await cluster.PasteAsync(node, Compact, Defragment, DisarmNoSpace).SucceedsAsync();
+        repair.Should().Contain("Finished defragmenting");
 
         await node.RunAsync($"{Kubectl} -n noisy get pod known; {Kubectl} -n noisy create configmap after --from-file /var/tmp/value");
     }
@@ -193,7 +211,7 @@ public sealed partial class RunbookRemediationTests
         var readLog = ReadRow("Platforms", "| kubeadm, RKE2 |")[0];
         await first.WaitUntilAsync($"{readLog} | grep -F '{ReadRow("MemberWillNotStart", "A certificate expired")[0]}'");
 
-        await Task.WhenAll(cluster.Nodes.Select(node => node.PasteAsync(RenewCertificates).SucceedsAsync()));
+        await Task.WhenAll(cluster.Nodes.Select(node => node.PasteAsync($"{Functions}\n{RenewCertificates}").SucceedsAsync()));
 
         await cluster.WaitUntilServingAsync(cluster.Nodes); // Uses the API server's client certificate.
         (await first.PasteAsync(ShowCertificate).SucceedsAsync()).Should().Contain("notAfter=");
@@ -220,6 +238,6 @@ public sealed partial class RunbookRemediationTests
         await cluster.Nodes[0].WaitUntilAsync($"{cluster.Etcdctl} alarm list | grep NOSPACE");
     }
 
-    [GeneratedRegex(@"Finished defragmenting etcd member\[http://([^\]]+)\]")]
+    [GeneratedRegex(@"Finished defragmenting etcd member\[([^\]]+)\]")]
     private static partial Regex DefragmentedMemberRegex();
 }

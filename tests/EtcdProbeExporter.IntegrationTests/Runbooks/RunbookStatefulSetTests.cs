@@ -6,15 +6,15 @@ using static EtcdProbeExporter.IntegrationTests.Runbooks.RunbookProcedures;
 namespace EtcdProbeExporter.IntegrationTests.Runbooks;
 
 /// <summary>
-/// Pastes the replacement of a StatefulSet's member against real etcd. Kubernetes does not run: kubectl is a stand-in, and the tests
-/// restart a deleted pod themselves.
+/// Pastes the repairs of a StatefulSet against real etcd. Kubernetes does not run: kubectl is a stand-in, and the tests restart
+/// a deleted pod themselves.
 /// </summary>
 [Trait("EachRelease", "yes")]
 public sealed class RunbookStatefulSetTests
 {
-    private const string State = "/run/node/statefulset";
+    private const string State = StatefulSetSetup.State;
 
-    [NodeFact]
+    [NodeFact("perl")]
     public async Task Failed_member_is_replaced_and_rolling_updates_resume_only_if_no_healthy_pod_would_restart()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync();
@@ -27,24 +27,29 @@ public sealed class RunbookStatefulSetTests
         await PasteAsync(cluster, "etcd-2", PauseRollingUpdates).SucceedsAsync();
         await ReplaceAsync(cluster, "etcd-2").SucceedsAsync();
 
-        (await healthy.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
+        (await cluster.Workstation!.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
+
+        // Until the controller recreates the pod, no port can be forwarded to it.
+        await failed.RunAsync("mv /run/shared/etcd-2.sock /run/shared/deleted");
         await PasteAsync(cluster, "etcd-2", ResumeRollingUpdates).StopsAsync("STOP: not every pod is a healthy member");
+        await PasteAsync(cluster, "etcd-2", "etcdctl endpoint status").StopsAsync("endpoint etcd-2.etcd.default.svc:2379");
+        await failed.RunAsync("mv /run/shared/deleted /run/shared/etcd-2.sock");
 
         await RecreatePodAsync(cluster, failed);
         (await failed.RunAsync("etcdctl get known")).Should().Be("known\nbefore\n");
 
         // Until the edit of the flag is undone, only the new pod matches the template. Afterward, only the two others do.
-        await healthy.RunAsync($"echo 1 >{State}/updated");
+        await cluster.Workstation!.RunAsync($"echo 1 >{State}/updated");
         await PasteAsync(cluster, "etcd-2", ResumeRollingUpdates).StopsAsync("STOP: several pods would restart");
-        (await healthy.RunAsync($"cat {State}/strategy")).Should().Be("OnDelete\n");
+        (await cluster.Workstation!.RunAsync($"cat {State}/strategy")).Should().Be("OnDelete\n");
 
-        await healthy.RunAsync($"echo 2 >{State}/updated");
+        await cluster.Workstation!.RunAsync($"echo 2 >{State}/updated");
         await PasteAsync(cluster, "etcd-2", ResumeRollingUpdates).SucceedsAsync();
-        (await healthy.RunAsync($"cat {State}/strategy")).Should().Be("RollingUpdate\n");
+        (await cluster.Workstation!.RunAsync($"cat {State}/strategy")).Should().Be("RollingUpdate\n");
     }
 
     /// <summary>A hung member keeps its peer connections open, so etcd's own check of the quorum allows the removal.</summary>
-    [NodeFact]
+    [NodeFact("perl")]
     public async Task Naming_the_wrong_pod_changes_nothing_while_another_member_hangs()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync();
@@ -54,16 +59,15 @@ public sealed class RunbookStatefulSetTests
         await hung.RunAsync("pkill -STOP -x etcd");
         await cluster.WaitUntilServingAsync(cluster.Nodes.Take(2));
 
-        await PasteAsync(cluster, "etcd-0", ReplacePod).StopsAsync("STOP: MEMBER and HEALTHY_POD must be different pods");
-        await ReplaceAsync(cluster, "etcd-1").StopsAsync("STOP: a pod other than etcd-1 is not healthy");
+        await ReplaceAsync(cluster, "etcd-1").StopsAsync("STOP: two or more members other than etcd-1");
 
         (await healthy.RunAsync("etcdctl member list")).Should().Be(members);
-        (await healthy.RunAsync($"cat {State}/deleted")).Should().BeEmpty();
+        (await cluster.Workstation!.RunAsync($"cat {State}/deleted")).Should().BeEmpty();
         (await healthy.RunAsync("etcdctl put known after")).Should().StartWith("OK");
     }
 
     /// <summary>From etcd 3.5, "endpoint health" fails for every member during an alarm.</summary>
-    [NodeFact("curl")]
+    [NodeFact("curl", "perl")]
     public async Task Only_the_damaged_member_is_replaced_during_a_corrupt_alarm()
     {
         await using var cluster = await NodeCluster.StartStatefulSetAsync();
@@ -75,48 +79,56 @@ public sealed class RunbookStatefulSetTests
         await damaged.StartEtcdAsync();
         await cluster.WaitUntilServingAsync(cluster.Nodes);
         await healthy.RunAsync("""curl -sf 127.0.0.1:2379/v3/maintenance/alarm -d '{"action": "ACTIVATE", "alarm": "CORRUPT"}'""");
-        await healthy.RunAsync("etcdctl user add reader:secret");
         await cluster.EnableAuthenticationAsync();
         await PasteAsync(cluster, "etcd-2", PauseRollingUpdates).SucceedsAsync();
 
-        await PasteAsync(cluster, "etcd-2", DisarmStatefulSet).StopsAsync("STOP: the hashes differ");
-        await ReplaceAsync(cluster, "etcd-1").StopsAsync("STOP: the pods other than etcd-1 did not report the same hash");
+        await PasteAsync(cluster, "etcd-2", DisarmCorrupt).StopsAsync("STOP: the hashes differ");
+        await ReplaceAsync(cluster, "etcd-1").StopsAsync("STOP: the other pods' hashes differ");
         await ReplaceAsync(cluster, "etcd-2").SucceedsAsync();
-        await PasteAsync(cluster, "etcd-2", DisarmStatefulSet).StopsAsync("STOP: not every pod has joined");
+        await PasteAsync(cluster, "etcd-2", DisarmCorrupt).StopsAsync("STOP: a voting member is down");
         await RecreatePodAsync(cluster, damaged);
-        await PasteAsync(cluster, "etcd-2", DisarmStatefulSet).SucceedsAsync();
+        await PasteAsync(cluster, "etcd-2", DisarmCorrupt).SucceedsAsync();
 
-        (await healthy.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
+        (await cluster.Workstation!.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
         (await cluster.EtcdctlAsync(damaged, "get known")).Should().Be("known\noriginal-value\n");
         (await cluster.EtcdctlAsync(damaged, "put known after")).Should().StartWith("OK");
     }
 
-    /// <summary>On each node, the loopback address stands in for a Service that can reach any member.</summary>
-    [NodeFact]
-    public async Task Members_that_advertise_their_IP_address_and_a_service_are_counted_once()
+    /// <summary>The members also advertise a Service, for which the loopback address stands in.</summary>
+    [NodeFact("perl")]
+    public async Task Pod_of_Bitnami_is_left_to_add_itself()
     {
-        await using var cluster = await NodeCluster.StartStatefulSetAsync(node => $"http://{node.Endpoint},http://127.0.0.1:2379");
-        var failed = cluster.Nodes[2];
-        await failed.StopEtcdAsync();
+        await using var cluster = await NodeCluster.StartStatefulSetAsync(
+            settings: node => [("advertise-client-urls", $"http://{node.Endpoint},http://127.0.0.1:2379")]);
+        await cluster.Workstation!.RunAsync($"echo '    - name: BITNAMI_DEBUG' >{State}/pod.yaml");
+        await cluster.Nodes[2].StopEtcdAsync();
         await cluster.WaitUntilServingAsync(cluster.Nodes.Take(2));
         await PasteAsync(cluster, "etcd-2", PauseRollingUpdates).SucceedsAsync();
 
-        await ReplaceAsync(cluster, "etcd-1").StopsAsync("STOP: a pod other than etcd-1 is not healthy");
         await ReplaceAsync(cluster, "etcd-2").SucceedsAsync();
-        await RecreatePodAsync(cluster, failed);
 
-        await PasteAsync(cluster, "etcd-2", ResumeRollingUpdates).SucceedsAsync();
+        await cluster.Nodes[0].WaitUntilAsync("[ $(etcdctl member list | wc -l) = 2 ]");
+        (await cluster.Workstation.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
+    }
+
+    [NodeFact("openssl", "perl")]
+    public async Task NoSpace_is_analyzed_and_fixed_from_the_workstation()
+    {
+        await using var cluster = await NodeCluster.StartStatefulSetAsync(hasTls: true, _ => [("quota-backend-bytes", "3000000")]);
+        var (pod, workstation) = (cluster.Nodes[0], cluster.Workstation!);
+        await pod.RunAsync($"for i in $(seq 200); do printf %0200000d 0 | {cluster.Etcdctl} put /app/events/e || break; done");
+        await pod.WaitUntilAsync($"{cluster.Etcdctl} alarm list | grep NOSPACE");
+        await workstation.InstallExporterAsync();
+
+        var output = await cluster.PasteAsync(workstation, SaveDatabase, ShowUsage, Compact, Defragment, DisarmNoSpace).SucceedsAsync();
+
+        output.Should().Contain("/app/events/").And.Contain("Finished defragmenting", Exactly.Thrice());
+        (await cluster.EtcdctlAsync(pod, "put known after")).Should().StartWith("OK");
     }
 
     /// <summary>Opens a shell, connects to the StatefulSet, names the pod and pastes the block.</summary>
-    private static Task<PasteResult> PasteAsync(NodeCluster cluster, string pod, string block)
-    {
-        // As with Kamaji, only ROOT_ETCDCTL has root's permissions.
-        var logIn = cluster.Password is { } password
-            ? $"ROOT_ETCDCTL=\"$ETCDCTL --user root:{password}\"; ETCDCTL+=' --user reader:secret'"
-            : "";
-        return cluster.Nodes[0].PasteAsync(string.Join('\n', ConnectToStatefulSet, logIn, $"export MEMBER={pod}", block));
-    }
+    private static Task<PasteResult> PasteAsync(NodeCluster cluster, string pod, string block) =>
+        cluster.PasteAsync(cluster.Workstation!, $"export MEMBER={pod}", block);
 
     /// <summary>etcd rejects a change of the members until its peers have been connected for five seconds.</summary>
     private static Task<PasteResult> ReplaceAsync(NodeCluster cluster, string pod) => Condition.EventuallyAsync(
