@@ -1,187 +1,76 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
+using Markdig;
+using Markdig.Extensions.AutoIdentifiers;
+using Markdig.Extensions.Tables;
+using Markdig.Parsers;
+using Markdig.Parsers.Inlines;
+using Markdig.Renderers.Html;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 
 namespace EtcdProbeExporter.Runbooks;
 
 /// <summary>
-/// Parses the subset of Markdown that the runbooks use. Blocks are a title, two levels of headings, paragraphs, lists, command blocks and
-/// tables. Inline elements are code, bold text and links. Anything else is plain text, so parsing never fails.
+/// Configures Markdig for the Markdown that the runbooks use: headings, paragraphs, lists, command blocks, tables, code, bold text and
+/// links.
 /// </summary>
 internal static partial class MarkdownParser
 {
-    private const string Fence = "```";
+    private static readonly MarkdownPipeline Pipeline = CreatePipeline();
 
-    public static IReadOnlyList<MarkdownBlock> Parse(string text)
+    public static MarkdownDocument Parse(string text)
     {
-        var blocks = new List<MarkdownBlock>();
-        var remaining = new Queue<string>(text.ReplaceLineEndings("\n").Split('\n'));
-        while (remaining.TryDequeue(out var line))
+        var document = Markdown.Parse(text, Pipeline);
+
+        // GitHub requires a backslash before a pipe in a table, even in code. Markdig would leave it in the command.
+        foreach (var code in document.Descendants<Table>().SelectMany(table => table.Descendants<CodeInline>()))
         {
-            if (GetBlockKind(line) is not { } kind)
-            {
-                continue;
-            }
-
-            List<string> lines = kind == MarkdownBlockKind.Commands ? [] : [StripMarker(line, kind)];
-            while (remaining.TryPeek(out var next) && ContinuesBlock(kind, next))
-            {
-                remaining.Dequeue();
-                if (kind == MarkdownBlockKind.Commands)
-                {
-                    // A block inside a list item is indented like its fence.
-                    lines.Add(next[Math.Min(GetIndent(line), GetIndent(next))..]);
-                }
-                else if (GetBlockKind(next) == MarkdownBlockKind.Text)
-                {
-                    lines[^1] += " " + next.Trim();
-                }
-                else
-                {
-                    lines.Add(StripMarker(next, kind));
-                }
-            }
-
-            if (kind == MarkdownBlockKind.Commands)
-            {
-                remaining.TryDequeue(out _); // Skip the closing fence.
-            }
-
-            if (kind == MarkdownBlockKind.Table)
-            {
-                lines.RemoveAll(IsDelimiterRow);
-            }
-
-            var firstNumber = kind == MarkdownBlockKind.NumberedList
-                ? int.Parse(ItemNumberRegex().Match(line).Groups[1].Value, CultureInfo.InvariantCulture)
-                : 1;
-            blocks.Add(new MarkdownBlock(kind, lines) { FirstNumber = firstNumber });
+            code.Content = code.Content.Replace(@"\|", "|", StringComparison.Ordinal);
         }
 
-        return blocks;
+        return document;
     }
 
-    /// <summary>Splits a table row into its cells. A pipe inside a cell is escaped with a backslash.</summary>
-    public static IReadOnlyList<string> SplitCells(string row) =>
-        [.. CellSeparatorRegex().Split(row.Trim().Trim('|')).Select(cell => cell.Trim().Replace(@"\|", "|", StringComparison.Ordinal))];
+    public static string[] GetCommands(this CodeBlock block) => block.Lines.ToString().Split('\n');
+
+    /// <summary>Returns the content of each cell, starting with the header row.</summary>
+    public static List<List<Inline?>> GetRows(this Table table) =>
+        [.. table.Cast<TableRow>().Select(row => row.Cast<TableCell>().Select(GetContent).ToList())];
 
     /// <summary>Returns the anchor that GitHub generates for a heading, so that the same link works there and on the exporter.</summary>
-    public static string GetAnchor(string heading) => string.Concat(
-        heading.Where(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : char.ToLowerInvariant(c)));
+    public static string? GetAnchor(this HeadingBlock heading) => heading.TryGetAttributes()?.Id;
 
-    /// <summary>Splits a line into its inline elements, in order.</summary>
-    public static IEnumerable<MarkdownSpan> ParseSpans(string line)
+    /// <summary>Returns the text of an element without its markup.</summary>
+    public static string GetText(this Inline? inline) => inline switch
     {
-        var end = 0;
-        foreach (Match match in InlineElementRegex().Matches(line))
-        {
-            if (match.Index > end)
-            {
-                yield return new MarkdownSpan(MarkdownSpanKind.Text, line[end..match.Index]);
-            }
-
-            end = match.Index + match.Length;
-            yield return CreateSpan(match.Groups);
-        }
-
-        if (end < line.Length)
-        {
-            yield return new MarkdownSpan(MarkdownSpanKind.Text, line[end..]);
-        }
-    }
-
-    private static MarkdownSpan CreateSpan(GroupCollection groups)
-    {
-        if (groups["code"] is { Success: true } code)
-        {
-            return new MarkdownSpan(MarkdownSpanKind.Code, code.Value);
-        }
-
-        if (groups["bold"] is { Success: true } bold)
-        {
-            return new MarkdownSpan(MarkdownSpanKind.Bold, bold.Value);
-        }
-
-        return CreateLink(groups);
-    }
-
-    private static MarkdownSpan CreateLink(GroupCollection groups)
-    {
-        var text = (groups["text"].Success ? groups["text"] : groups["name"]).Value.Replace("`", "", StringComparison.Ordinal);
-        return groups["url"].Success
-            ? new MarkdownSpan(MarkdownSpanKind.Url, text, groups["url"].Value)
-            : new MarkdownSpan(MarkdownSpanKind.Runbook, text, groups["name"].Value, groups["anchor"].Value);
-    }
-
-    private static MarkdownBlockKind? GetBlockKind(string line) => line switch
-    {
-        _ when string.IsNullOrWhiteSpace(line) => null,
-        _ when IsFence(line) => MarkdownBlockKind.Commands,
-        _ when line.StartsWith("# ", StringComparison.Ordinal) => MarkdownBlockKind.Title,
-        _ when line.StartsWith("## ", StringComparison.Ordinal) => MarkdownBlockKind.Section,
-        _ when line.StartsWith("### ", StringComparison.Ordinal) => MarkdownBlockKind.Subsection,
-        _ when line.StartsWith('|') => MarkdownBlockKind.Table,
-        _ when line.StartsWith("- ", StringComparison.Ordinal) => MarkdownBlockKind.List,
-        _ when ItemNumberRegex().IsMatch(line) => MarkdownBlockKind.NumberedList,
-        _ => MarkdownBlockKind.Text,
+        LiteralInline literal => literal.Content.ToString(),
+        CodeInline code => code.Content,
+        LineBreakInline => " ",
+        ContainerInline container => string.Concat(container.Select(GetText)),
+        _ => "",
     };
 
-    private static bool ContinuesBlock(MarkdownBlockKind kind, string next) => kind switch
+    public static bool IsExternal(this LinkInline link) => link.Url?.StartsWith("https://", StringComparison.Ordinal) == true;
+
+    /// <summary>Returns the runbook and heading that a link points to. The page is empty for a link within the same page.</summary>
+    public static (string Page, string Anchor) GetTarget(this LinkInline link)
     {
-        MarkdownBlockKind.Title or MarkdownBlockKind.Section or MarkdownBlockKind.Subsection => false,
-        MarkdownBlockKind.Commands => !IsFence(next),
-        MarkdownBlockKind.List or MarkdownBlockKind.NumberedList => GetBlockKind(next) == kind
-            || (GetBlockKind(next) == MarkdownBlockKind.Text && next.StartsWith("  ", StringComparison.Ordinal)),
-        _ => GetBlockKind(next) == kind,
-    };
+        var groups = RunbookLinkRegex().Match(link.Url ?? "").Groups;
+        return (groups["page"].Value, groups["anchor"].Value);
+    }
 
-    private static string StripMarker(string line, MarkdownBlockKind kind) => kind switch
+    private static Inline? GetContent(TableCell cell) => cell.OfType<ParagraphBlock>().FirstOrDefault()?.Inline;
+
+    private static MarkdownPipeline CreatePipeline()
     {
-        MarkdownBlockKind.Title or MarkdownBlockKind.List => line[2..],
-        MarkdownBlockKind.Section => line[3..],
-        MarkdownBlockKind.Subsection => line[4..],
-        MarkdownBlockKind.NumberedList => ItemNumberRegex().Replace(line, ""),
-        MarkdownBlockKind.Text => line.Trim(),
-        _ => line,
-    };
+        var builder = new MarkdownPipelineBuilder().DisableHtml().UsePipeTables().UseAutoIdentifiers(AutoIdentifierOptions.GitHub);
 
-    private static bool IsFence(string line) => line.AsSpan().TrimStart(' ').StartsWith(Fence, StringComparison.Ordinal);
+        // The page and the terminal do not render these elements, so their syntax stays plain text.
+        builder.BlockParsers.RemoveAll(parser => parser is QuoteBlockParser);
+        builder.InlineParsers.RemoveAll(parser => parser is AutolinkInlineParser or HtmlEntityParser);
+        return builder.Build();
+    }
 
-    private static int GetIndent(string line) => line.Length - line.AsSpan().TrimStart(' ').Length;
-
-    private static bool IsDelimiterRow(string row) => row.AsSpan().Trim("|- :").IsEmpty && row.Contains('-', StringComparison.Ordinal);
-
-    // A runbook name becomes a link even without link syntax.
-    [GeneratedRegex(@"`(?<code>[^`]+)`|\*\*(?<bold>[^*]+)\*\*|\b(?<name>Etcd[A-Z][a-z]+[A-Z][A-Za-z]+)\b"
-        + @"|\[(?<text>[^\]\[]+)\]\((?:(?<url>https://[^\s)]+)|(?<name>\w+)\.md(?:#(?<anchor>[\w-]+))?|#(?<anchor>[\w-]+))\)")]
-    private static partial Regex InlineElementRegex();
-
-    [GeneratedRegex(@"^([0-9]{1,2})\. ")]
-    private static partial Regex ItemNumberRegex();
-
-    [GeneratedRegex(@"(?<!\\)\|")]
-    private static partial Regex CellSeparatorRegex();
+    [GeneratedRegex(@"^(?:(?<page>\w+)\.md)?(?:#(?<anchor>[\w-]+))?$")]
+    private static partial Regex RunbookLinkRegex();
 }
-
-/// <summary>A block with one line per list item, table row or command. A title, heading or paragraph has a single line.</summary>
-internal sealed record MarkdownBlock(MarkdownBlockKind Kind, IReadOnlyList<string> Lines)
-{
-    /// <summary>The number of the first item. A numbered list that resumes after a command block does not start at 1.</summary>
-    public int FirstNumber { get; init; } = 1;
-}
-
-internal enum MarkdownSpanKind
-{
-    Text,
-    Code,
-    Bold,
-
-    /// <summary>A link to a runbook or to one of its headings.</summary>
-    Runbook,
-
-    /// <summary>A link to an HTTPS URL.</summary>
-    Url,
-}
-
-/// <param name="Target">The URL or runbook name that a link points to. It is empty for a link within the page.</param>
-/// <param name="Anchor">The anchor of the heading that a runbook link points to, or empty.</param>
-internal readonly record struct MarkdownSpan(MarkdownSpanKind Kind, string Text, string Target = "", string Anchor = "");

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using Markdig.Syntax;
 
 namespace EtcdProbeExporter.Runbooks;
 
@@ -7,7 +8,7 @@ namespace EtcdProbeExporter.Runbooks;
 /// <param name="Alert">The alert with that name, or null for a shared procedure.</param>
 /// <param name="Summary">The summary of the alert, or the title of a shared procedure.</param>
 /// <param name="Blocks">The content after the title.</param>
-internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadOnlyList<MarkdownBlock> Blocks)
+internal sealed record Runbook(string Name, Alert? Alert, string Summary, MarkdownDocument Blocks)
 {
     public const string IndexName = "README";
 
@@ -30,15 +31,21 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
     {
         var alert = AlertCatalog.All.FirstOrDefault(candidate => candidate.Name == name);
         var blocks = MarkdownParser.Parse(markdown);
-        var title = blocks.FirstOrDefault(block => block.Kind == MarkdownBlockKind.Title)?.Lines[0] ?? name;
-        var content = blocks.Where(block => block.Kind != MarkdownBlockKind.Title).ToList();
-        var firstUse = content.FindIndex(RunsExporter);
-        if (firstUse >= 0)
+        var title = name;
+        if (blocks is [HeadingBlock { Level: 1 } heading, ..])
         {
-            content.Insert(firstUse + 1, new MarkdownBlock(MarkdownBlockKind.Text, [MissingCommandHint]));
+            title = heading.Inline.GetText();
+            blocks.Remove(heading);
         }
 
-        return new Runbook(name, alert, alert?.Summary ?? title, content);
+        if (blocks.Descendants<CodeBlock>().FirstOrDefault(RunsExporter) is { Parent: { } parent } firstUse)
+        {
+            var hint = MarkdownParser.Parse(MissingCommandHint)[0];
+            hint.Parent!.Remove(hint); // A block can have only one parent.
+            parent.Insert(parent.IndexOf(firstUse) + 1, hint);
+        }
+
+        return new Runbook(name, alert, alert?.Summary ?? title, blocks);
     }
 
     /// <summary>
@@ -69,10 +76,9 @@ internal sealed record Runbook(string Name, Alert? Alert, string Summary, IReadO
     }
 
     /// <summary>Returns the heading with the given anchor, or null if there is none.</summary>
-    public string? FindHeading(string anchor) => Blocks
-        .Where(block => block.Kind is MarkdownBlockKind.Section or MarkdownBlockKind.Subsection).Select(block => block.Lines[0])
-        .FirstOrDefault(heading => MarkdownParser.GetAnchor(heading) == anchor);
+    public string? FindHeading(string anchor) =>
+        Blocks.OfType<HeadingBlock>().FirstOrDefault(heading => heading.GetAnchor() == anchor)?.Inline.GetText();
 
-    private static bool RunsExporter(MarkdownBlock block) => block.Kind == MarkdownBlockKind.Commands
-        && block.Lines.Any(line => line.StartsWith("etcd-probe-exporter ", StringComparison.Ordinal));
+    private static bool RunsExporter(CodeBlock block) =>
+        block.GetCommands().Any(line => line.StartsWith("etcd-probe-exporter ", StringComparison.Ordinal));
 }

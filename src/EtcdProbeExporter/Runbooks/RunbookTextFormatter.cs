@@ -1,6 +1,9 @@
 using System.Text;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
+using Markdig.Extensions.Tables;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 
 namespace EtcdProbeExporter.Runbooks;
 
@@ -53,93 +56,107 @@ internal sealed class RunbookTextFormatter
             AppendText(step, "  ", context.DoNowCommand);
         }
 
-        var followsHeading = false;
-        foreach (var block in _runbook.Blocks)
-        {
-            // Blank lines around commands make them easier to select with a mouse.
-            _text.Append(followsHeading && block.Kind != MarkdownBlockKind.Commands ? "" : "\n");
-            AppendBlock(block);
-            followsHeading = block.Kind is MarkdownBlockKind.Section or MarkdownBlockKind.Subsection;
-        }
-
+        AppendBlocks(_runbook.Blocks);
         return _text.ToString();
     }
 
-    private void AppendBlock(MarkdownBlock block)
+    private void AppendBlocks(IEnumerable<Block> blocks)
     {
-        switch (block.Kind)
+        var followsHeading = false;
+        foreach (var block in blocks)
         {
-            case MarkdownBlockKind.Section:
-                AppendText(FormatSpans(block.Lines[0]), "");
+            // Blank lines around commands make them easier to select with a mouse.
+            _text.Append(followsHeading && block is not CodeBlock ? "" : "\n");
+            AppendBlock(block);
+            followsHeading = block is HeadingBlock;
+        }
+    }
+
+    private void AppendBlock(Block block)
+    {
+        switch (block)
+        {
+            case HeadingBlock { Level: 2 } section:
+                AppendText(FormatInline(section.Inline), "");
                 break;
-            case MarkdownBlockKind.Subsection:
-                var heading = FormatSpans(block.Lines[0]);
+            case HeadingBlock subsection:
+                var heading = FormatInline(subsection.Inline);
                 AppendText(heading, "  ");
                 AppendText(new string('-', Math.Clamp(_width - 2, 0, heading.Length)), "  ");
                 break;
-            case MarkdownBlockKind.Commands:
+            case CodeBlock code:
                 // The shell recognizes the end of a here-document only at the start of a line.
-                var indent = block.Lines.Any(CommandBlock.StartsHereDocument) ? "" : "    ";
-                _text.AppendJoin("", block.Lines.SelectMany(_values.ExpandCommand).Select(line => $"{indent}{line}\n"));
+                var lines = code.GetCommands();
+                var indent = lines.Any(CommandBlock.StartsHereDocument) ? "" : "    ";
+                _text.AppendJoin("", lines.SelectMany(_values.ExpandCommand).Select(line => $"{indent}{line}\n"));
                 break;
-            case MarkdownBlockKind.Table:
-                AppendTable([.. block.Lines.Select(MarkdownParser.SplitCells)]);
+            case Table table:
+                AppendTable([.. table.GetRows().Select(row => row.ConvertAll(FormatInline))]);
                 break;
-            default:
-                foreach (var (index, line) in block.Lines.Index())
-                {
-                    AppendText(FormatSpans(line), block.Kind switch
-                    {
-                        MarkdownBlockKind.List => "  - ",
-                        MarkdownBlockKind.NumberedList => $"  {block.FirstNumber + index}. ",
-                        _ => "  ",
-                    });
-                }
-
+            case ListBlock list:
+                AppendList(list);
+                break;
+            case ParagraphBlock paragraph:
+                AppendText(FormatInline(paragraph.Inline), "  ");
                 break;
         }
     }
 
-    /// <summary>Writes each row as a list item with one labeled line per further column, because cells are too long to align.</summary>
-    private void AppendTable(List<IReadOnlyList<string>> rows)
+    private void AppendList(ListBlock list)
     {
-        foreach (var row in rows.Skip(1))
+        foreach (var item in list.Cast<ListItemBlock>())
         {
-            AppendText(FormatSpans(row[0]), "  - ");
-            foreach (var (header, cell) in rows[0].Zip(row).Skip(1).Where(column => column.Second.Length > 0))
+            var text = item.FirstOrDefault() as ParagraphBlock;
+            AppendText(FormatInline(text?.Inline), list.IsOrdered ? $"  {item.Order}. " : "  - ");
+            AppendBlocks(item.Where(block => block != text));
+            if (item.LastChild != text && item != list.LastChild)
             {
-                AppendText(FormatSpans(header.Length > 0 ? $"{header}: {cell}" : cell), "      ");
+                _text.Append('\n');
             }
         }
     }
 
-    private string FormatSpans(string line) => string.Concat(MarkdownParser.ParseSpans(line).Select(span => span.Kind switch
+    /// <summary>Writes each row as a list item with one labeled line per further column, because cells are too long to align.</summary>
+    private void AppendTable(List<List<string>> rows)
     {
-        MarkdownSpanKind.Code => $"`{_values.ExpandInlineCode(span.Text).Replace(' ', NonBreakingSpace)}`",
-        MarkdownSpanKind.Text => _values.ExpandText(span.Text),
-        MarkdownSpanKind.Runbook => FormatLink(span),
-        MarkdownSpanKind.Url => $"{span.Text} ({span.Target})",
-        _ => span.Text,
-    }));
+        foreach (var row in rows.Skip(1))
+        {
+            AppendText(row[0], "  - ");
+            foreach (var (header, cell) in rows[0].Zip(row).Skip(1).Where(column => column.Second.Length > 0))
+            {
+                AppendText(header.Length > 0 ? $"{header}: {cell}" : cell, "      ");
+            }
+        }
+    }
+
+    private string FormatInline(Inline? inline) => inline switch
+    {
+        CodeInline code => $"`{_values.ExpandInlineCode(code.Content).Replace(' ', NonBreakingSpace)}`",
+        LinkInline link => link.IsExternal() ? $"{link.GetText()} ({link.Url})" : FormatLink(link),
+        ContainerInline container => string.Concat(container.Select(FormatInline)),
+        _ => _values.ExpandText(inline.GetText()),
+    };
 
     /// <summary>Adds the page and heading of a link's target, unless the text of the link already names them.</summary>
-    private string FormatLink(MarkdownSpan link)
+    private string FormatLink(LinkInline link)
     {
-        var isLocal = link.Target.Length == 0;
-        var heading = (isLocal ? _runbook : Runbook.Find(link.Target))?.FindHeading(link.Anchor);
+        var text = link.GetText();
+        var (page, anchor) = link.GetTarget();
+        var isLocal = page.Length == 0;
+        var heading = (isLocal ? _runbook : Runbook.Find(page))?.FindHeading(anchor);
         var parts = new List<string>();
-        if (!isLocal && link.Target != link.Text)
+        if (!isLocal && page != text)
         {
-            parts.Add($"runbook {link.Target}");
+            parts.Add($"runbook {page}");
         }
 
-        if (heading is not null && !heading.Equals(link.Text, StringComparison.OrdinalIgnoreCase))
+        if (heading is not null && !heading.Equals(text, StringComparison.OrdinalIgnoreCase))
         {
             parts.Add($"\"{heading}\"");
         }
 
         var location = string.Join(", ", parts);
-        return location.Length == 0 ? link.Text : $"{link.Text} ({location})";
+        return location.Length == 0 ? text : $"{text} ({location})";
     }
 
     /// <summary>Wraps plain text. Control characters in a name could otherwise forge a line or send escape sequences.</summary>

@@ -27,8 +27,8 @@ public sealed class RunbookFuzzTests
         text = random.Mutate(text[begin..Math.Min(text.Length, begin + 1500)], Fragments);
 
         var html = new HtmlBuilder();
-        RunbookPage.WriteBlocks(
-            html, MarkdownParser.Parse(text), new RunbookSubstitutions(new RunbookContext()), "?cluster=a&endpoint=\"b");
+        new RunbookHtmlWriter(html, new RunbookSubstitutions(new RunbookContext()), "?cluster=a&endpoint=\"b")
+            .WriteBlocks(MarkdownParser.Parse(text));
 
         HtmlInspector.EnsureWellFormed(html.ToString());
         if (html.ToString().Contains("<script", StringComparison.OrdinalIgnoreCase))

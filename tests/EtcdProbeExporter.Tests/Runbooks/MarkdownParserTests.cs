@@ -2,6 +2,8 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.StatusPage;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 
 namespace EtcdProbeExporter.Tests.Runbooks;
 
@@ -9,21 +11,6 @@ namespace EtcdProbeExporter.Tests.Runbooks;
 public sealed class MarkdownParserTests
 {
     public static TheoryData<string> RunbookNames { get; } = [.. Runbook.All.Select(runbook => runbook.Name)];
-
-    [Fact]
-    public void Document_is_parsed_into_blocks() => MarkdownParser.Parse(
-        "# A\n\n## B\none\ntwo\n- x\n  more\n- y\n```\n# z  \n\n- z\n```\n| a | b |\n|---|---|\n| 1 | `2` |\nend").Select(
-            block => $"{block.Kind}: {string.Join('/', block.Lines)}")
-        .Should().Equal(
-            "Title: A", "Section: B", "Text: one two", "List: x more/y", "Commands: # z  //- z", "Table: | a | b |/| 1 | `2` |",
-            "Text: end");
-
-    [Fact]
-    public void Line_is_parsed_into_inline_spans() =>
-        MarkdownParser.ParseSpans("see `a **b**`, **c** and EtcdNoLeader or [x](EtcdX.md) at 2 * 3")
-        .Select(span => $"{span.Kind}:{span.Text}").Should().Equal(
-            "Text:see ", "Code:a **b**", "Text:, ", "Bold:c", "Text: and ", "Runbook:EtcdNoLeader", "Text: or ", "Runbook:x",
-            "Text: at 2 * 3");
 
     [Theory]
     [MemberData(nameof(RunbookNames))]
@@ -37,9 +24,13 @@ public sealed class MarkdownParserTests
             .NotContainAny(["`", "**", "|---", "](", "### "], "the parser supports all Markdown that the runbooks use");
         Regex.Count(page, "<h[23] id=").Should().Be(Regex.Count(runbook, "^###? ", RegexOptions.Multiline));
 
+        MarkdownParser.Parse(runbook).Descendants<LinkInline>().Where(link => !link.IsExternal())
+            .Select(link => link.Url!.Replace(".md", "", StringComparison.Ordinal))
+            .Should().NotContain(target => !page.Contains($"href=\"{target}\""), "the exporter serves the target of each link");
+
         // Every command appears on the page.
         var pageText = System.Net.WebUtility.HtmlDecode(HtmlInspector.ExtractText(page));
-        MarkdownParser.Parse(runbook).Where(block => block.Kind == MarkdownBlockKind.Commands).SelectMany(block => block.Lines)
+        MarkdownParser.Parse(runbook).Descendants<CodeBlock>().SelectMany(block => block.GetCommands())
             .SelectMany(new RunbookSubstitutions(new RunbookContext()).ExpandCommand)
             .Select(line => line.Split("  ")[0].TrimStart('#', ' '))
             .Should().NotContain(command => !pageText.Contains(command));

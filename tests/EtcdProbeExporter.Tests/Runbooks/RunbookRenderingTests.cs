@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Encodings.Web;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Runbooks;
 
@@ -34,8 +35,22 @@ public sealed class RunbookRenderingTests
             "<h1>A procedure</h1>\n<p>Introduction.</p>", "<h2 id=\"first-part\">First part</h2>", "<h3 id=\"the-steps\">The steps</h3>",
             "<a href=\"#the-steps\">the steps</a>", "<a href=\"EtcdNoLeader?cluster=a#diagnosis\">a check</a>",
             "<a href=\"EtcdQuorumLost?cluster=a\">", "<a href=\"https://etcd.io/docs/\" rel=\"noreferrer\">etcd</a>",
-            "<code>a | b</code>", "<li>Run this command:</li>", "<code>uptime</code> <small>the load</small>", "<ol start=\"2\">")
+            "<code>a | b</code>", "<li>Run this command:<div", "<code>uptime</code> <small>the load</small>", "<li>Wait.</li>")
         .And.NotContain("Do now");
+
+    [Theory]
+    [InlineData("<script>a</script>")]
+    [InlineData("a <b>c</b> <https://d/> &lt;")]
+    [InlineData("> a")]
+    public void Raw_HTML_and_other_unsupported_syntax_stay_text(string markdown)
+    {
+        RenderPage(markdown, new RunbookContext()).Should().Contain($"<p>{HtmlEncoder.Default.Encode(markdown)}</p>");
+        FormatText(markdown, new RunbookContext()).Should().EndWith($"  {markdown}\n");
+    }
+
+    [Fact]
+    public void Link_with_another_scheme_is_only_text() =>
+        RenderPage("[a](javascript:b)", new RunbookContext()).Should().Contain("<p>a</p>");
 
     [Fact]
     public void Terminal_text_names_link_targets_and_table_columns() => FormatText(Procedure, new RunbookContext()).Should().Be("""

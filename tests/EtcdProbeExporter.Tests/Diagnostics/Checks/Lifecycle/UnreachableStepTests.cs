@@ -12,6 +12,8 @@ using EtcdProbeExporter.Probing.Results;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
 
 namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Lifecycle;
@@ -140,7 +142,8 @@ public sealed class UnreachableStepTests
 
         var runbook = Runbook.Find(Diagnosis.Diagnose(state).FirstStep!.Runbook!)!;
 
-        runbook.Blocks.First(block => block.Kind == MarkdownBlockKind.Text).Lines.Should().ContainMatch("*(EtcdDataRolledBack.md)*");
+        runbook.Blocks.OfType<ParagraphBlock>().First().Inline!.Descendants<LinkInline>().Select(link => link.Url)
+            .Should().Contain("EtcdDataRolledBack.md");
     }
 
     private static ClusterState CreateFull(EndpointState state)
