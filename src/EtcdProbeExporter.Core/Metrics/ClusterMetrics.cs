@@ -169,7 +169,6 @@ internal static class ClusterMetrics
             "Debounced result of split-brain detection: 1 for the current state and 0 for the others. none: at most one leader. "
                 + "stale_leader: a former leader still claims leadership. suspected: conflicting leaders without proof of a split brain. "
                 + "confirmed: there is conclusive evidence of a split brain.",
-            "state",
             EnumLabels.All<SplitBrainState>().Select(state => state.Label()),
             c => GetView(c) is null ? null : c.SplitBrain.State.Label())
         .Gauge(

@@ -123,7 +123,6 @@ internal static class EndpointMetrics
         .States(
             "etcd_probe_endpoint_state",
             "State of the endpoint, based on its most recent probes: 1 for the current state and 0 for all other states.",
-            "state",
             EnumLabels.All<EndpointState>().Select(state => state.Label()),
             e => e.Endpoint.State.Label())
         .Gauge(

@@ -41,10 +41,10 @@ internal sealed class MetricTable<T>(params string[] subjectLabels)
     /// Adds a gauge with one series per state: 1 for the current state and 0 for the others. All series are absent while the callback
     /// returns null.
     /// </summary>
-    public MetricTable<T> States(string name, string help, string label, IEnumerable<string> all, Func<T, string?> getCurrent)
+    public MetricTable<T> States(string name, string help, IEnumerable<string> all, Func<T, string?> getCurrent)
     {
         string[] states = [.. all];
-        return Add(MetricType.Gauge, name, help, [label], (source, write) =>
+        return Add(MetricType.Gauge, name, help, ["state"], (source, write) =>
         {
             if (getCurrent(source) is not { } current)
             {

@@ -125,7 +125,7 @@ internal sealed record EndpointSnapshot
     /// <summary>The operations that are omitted from <see cref="Operations"/> because the server does not support them.</summary>
     public IReadOnlyList<UnsupportedOperation> Unsupported { get; init; } = [];
 
-    /// <summary>The reason that new connections fail. See <see cref="NewConnectionProbe.Error"/>.</summary>
+    /// <summary>The reason that new connections fail. See <see cref="NewConnectionProbe"/>.</summary>
     public GrpcFailure? NewConnectionError => OptionalResults.Find<NewConnectionFailure>()?.Error;
 
     /// <summary>

@@ -16,7 +16,7 @@ internal abstract record ProbeEvent
     internal sealed record ProbingStopped : ProbeEvent;
 
     /// <summary>An attempt started, <paramref name="Lag"/> after its tick was due.</summary>
-    internal sealed record Started(ProbeOperation Operation, TimeSpan Lag) : ProbeEvent;
+    internal sealed record Started(TimeSpan Lag) : ProbeEvent;
 
     /// <summary>A tick was skipped, or its result was discarded.</summary>
     internal sealed record Skipped(ProbeOperation Operation, SkipReason Reason) : ProbeEvent;

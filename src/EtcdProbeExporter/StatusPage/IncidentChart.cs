@@ -111,7 +111,7 @@ internal static class IncidentChart
     }
 
     private static string GetCssClass(string label) =>
-        SeverityStyle.GetCssClass(EnumLabels.Find<EndpointState>(label) ?? EndpointState.Unknown, hasLeader: true);
+        SeverityStyle.GetCssClass(EnumLabels.Find<EndpointState>(label) ?? EndpointState.Unknown);
 
     private sealed record Band(DateTimeOffset From, DateTimeOffset To, string State, string CssClass);
 }

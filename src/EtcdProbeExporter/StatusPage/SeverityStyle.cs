@@ -16,6 +16,6 @@ internal static class SeverityStyle
         { } other => other.Label(),
     };
 
-    /// <summary>Returns the CSS class for the severity of the state's alert.</summary>
-    public static string GetCssClass(EndpointState state, bool hasLeader) => GetCssClass(CauseCatalog.GetSeverity(state, hasLeader));
+    /// <summary>Returns the CSS class for the severity of the state's alert in a cluster with a leader.</summary>
+    public static string GetCssClass(EndpointState state) => GetCssClass(CauseCatalog.GetSeverity(state, hasLeader: true));
 }

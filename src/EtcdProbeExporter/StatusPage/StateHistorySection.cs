@@ -76,7 +76,7 @@ internal static class StateHistorySection
     {
         var from = GetX(band.From);
         var to = GetX(band.To);
-        var cssClass = band.State is { } state ? SeverityStyle.GetCssClass(state, hasLeader: true) : "unknown";
+        var cssClass = band.State is { } state ? SeverityStyle.GetCssClass(state) : "unknown";
         var width = IsHealthyOrUnknown(band) ? to - from : Math.Max(MinUnhealthyWidth, to - from);
         var incident = IsHealthyOrUnknown(band) ? null : cluster.Incidents.TakeLast(IncidentSection.MaxIncidents)
             .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? cluster.TakenAt) >= band.From);
@@ -111,7 +111,7 @@ internal static class StateHistorySection
         };
 
     private static bool IsHealthyOrUnknown(StateBand band) =>
-        band.State is not { } state || SeverityStyle.GetCssClass(state, hasLeader: true) == "ok";
+        band.State is not { } state || SeverityStyle.GetCssClass(state) == "ok";
 }
 
 /// <summary>A period during which an endpoint was in one state.</summary>

@@ -134,7 +134,7 @@ public sealed class LivenessMonitorTests : IDisposable
     }
 
     private Task<bool> RunAsync(int seconds, params ClusterReporter[] running) =>
-        RunAsync(seconds, new ProbeEvent.Started(ProbeOperation.Put, TimeSpan.Zero), running);
+        RunAsync(seconds, new ProbeEvent.Started(TimeSpan.Zero), running);
 
     /// <summary>Before each check, evaluates the running clusters and sends them the tick. Returns the last result.</summary>
     private async Task<bool> RunAsync(int seconds, ProbeEvent tick, params ClusterReporter[] running)

@@ -52,7 +52,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
 
     [Fact]
     public async Task Started_probe_records_scheduler_lag_but_no_attempt() =>
-        (await GetDeltasAsync(new ProbeEvent.Started(ProbeOperation.Put, TimeSpan.FromSeconds(0.25)))).Should().BeEquivalentTo(
+        (await GetDeltasAsync(new ProbeEvent.Started(TimeSpan.FromSeconds(0.25)))).Should().BeEquivalentTo(
             new Dictionary<string, double> { ["etcd_probe_exporter_scheduler_lag_seconds{}"] = 1 });
 
     [Fact]

@@ -6,7 +6,7 @@ public sealed class SeriesSetTests
 {
     private static readonly MetricTable<Sample[]> Gauges = new MetricTable<Sample[]>("who")
         .Gauge("g", "Help.", ["n"], samples => samples)
-        .States("s", "Help.", "state", ["good", "bad"], samples => samples.Length > 0 ? "bad" : null)
+        .States("s", "Help.", ["good", "bad"], samples => samples.Length > 0 ? "bad" : null)
         .Info("i", "Help.", ["first"], samples => samples is [var first, ..] ? first.Labels : null);
 
     private static readonly MetricTable<Sample> Counts = new MetricTable<Sample>("who")

@@ -30,22 +30,18 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     private Instant _nextAttemptAt = endpoint.Cluster.Time.Now()
         + (CheckInterval * (1 + TickSchedule.ComputePhase($"{endpoint.Address.Label} new connections")));
 
-    /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
-    public GrpcFailure? Error => Current?.Error;
-
     /// <summary>
     /// Whether an attempt is due. A credential change also makes one due, because the existing connection does not reveal that the new
     /// credentials are rejected.
     /// </summary>
     public bool IsDue => _cluster.Time.Now() >= _nextAttemptAt || _cluster.Credentials.Version != _credentialsVersion;
 
-    private NewConnectionFailure? Current =>
-        _failure is { } failure && !endpoint.Expiry.HasExpired(failure.RecordedAt, CheckInterval) ? failure : null;
-
     public void AddLoops(LoopGroup loops) =>
         loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Connection, "new connection check"), CheckIfDueAsync);
 
-    public object? GetResult() => Current;
+    /// <summary>Returns the reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
+    public object? GetResult() =>
+        _failure is { } failure && !endpoint.Expiry.HasExpired(failure.RecordedAt, CheckInterval) ? failure : null;
 
     /// <summary>Opens a connection if an attempt is due. Returns the delay before this method should be called again.</summary>
     public async Task<TimeSpan> CheckIfDueAsync(CancellationToken cancellationToken)

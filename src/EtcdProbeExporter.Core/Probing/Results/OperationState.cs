@@ -102,7 +102,7 @@ internal sealed class OperationState(
 
         if (lag is { } value)
         {
-            observer.OnProbeEvent(Endpoint, new ProbeEvent.Started(operation, value));
+            observer.OnProbeEvent(Endpoint, new ProbeEvent.Started(value));
         }
     }
 

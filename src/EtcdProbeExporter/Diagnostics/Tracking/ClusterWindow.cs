@@ -59,8 +59,6 @@ internal sealed class ClusterWindow
 
     public MemberWindow? Leader => FindMember(State.View.Leader?.Endpoint);
 
-    public MemberWindow? FindMember(ulong id) => Members.FirstOrDefault(member => member.Endpoint.LastMemberId == id);
-
     public MemberWindow? FindMember(string? endpoint) => Members.FirstOrDefault(member => member.Label == endpoint);
 
     /// <summary>Returns when the first slow request through one of the endpoints was sent, or the current time if none was slow.</summary>

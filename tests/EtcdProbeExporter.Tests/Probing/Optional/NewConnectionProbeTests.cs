@@ -91,21 +91,21 @@ public sealed class NewConnectionProbeTests
         (await endpoint.Connection.UseAsync(client => client.StatusAsync(cluster.Probe.Timeout, CancellationToken.None)))
             .IsOk.Should().BeTrue();
         (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
-        probe.Error.Should().BeNull();
+        probe.GetResult().Should().BeNull();
 
         resolvedAddress = "127.0.0.2";
         (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1), "the member has not responded at all");
         (await PollExistingConnectionAsync()).Should().BeTrue("the existing connection still works");
         (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromSeconds(3));
         await probe.CheckAsync(CancellationToken.None);
-        probe.Error.Should().BeNull("two failures are below the threshold");
+        probe.GetResult().Should().BeNull("two failures are below the threshold");
         await probe.CheckAsync(CancellationToken.None);
-        probe.Error.Should().NotBeNull();
+        probe.GetResult().Should().NotBeNull();
         (await PollExistingConnectionAsync()).Should().BeTrue("the existing connection still works");
 
         resolvedAddress = "127.0.0.3";
         (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
-        probe.Error.Should().BeNull();
+        probe.GetResult().Should().BeNull();
 
         async Task<bool> PollExistingConnectionAsync()
         {
