@@ -1,58 +1,40 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Hosting;
+using NetArchTest.Rules;
 
 namespace EtcdProbeExporter.Tests;
 
 /// <summary>Enforces the structural rules that the compiler cannot.</summary>
 public sealed partial class ArchitectureTests
 {
+    /// <summary>Stands for the types of the parent directory itself.</summary>
+    private const string Root = "";
+
     private static readonly SourceFile[] SourceFiles = ReadSourceFiles("src");
 
-    /// <summary>
-    /// The subdirectories of each parent, lowest first. Each may use only those before it. An empty name stands for the parent's own files,
-    /// which otherwise come last.
-    /// </summary>
-    public static TheoryData<string, string[]> Layers => new()
+    [Fact]
+    public void Core_directory_uses_only_those_listed_before_it()
     {
-        {
-            "src/EtcdProbeExporter.Core",
-            ["Common", "Configuration", "MemberMetrics", "Etcd", "Probing", "Health", "Monitoring", "Metrics", "Web", "Hosting"]
-        },
-        {
-            "src/EtcdProbeExporter",
-            [
-                "Common", "Parsing", "Alerting", "Logging", "Configuration", "Probing", "Diagnostics", "Metrics", "Upgrade", "Incidents",
-                "Runbooks", "Reports", "StatusPage", "Web", "Cli", "Hosting",
-            ]
-        },
-        { "src/EtcdProbeExporter/Incidents", ["Timeline", "Tracking", "Journal"] },
-        { "src/EtcdProbeExporter/Reports", ["", "Json", "Text"] },
-        { "src/EtcdProbeExporter/Diagnostics", ["Model", "Tracking", "Checks", "Advice"] },
-        {
-            "src/EtcdProbeExporter/Diagnostics/Checks",
-            [
-                "Evidence", "Space", "Data", "Releases", "Network", "Load", "LeasesAndWatches", "Credentials", "Consensus", "Membership",
-                "Lifecycle", "Exporter", "Latency", "Disk",
-            ]
-        },
-    };
+        var core = Types.InAssembly(typeof(ClusterMetricsService).Assembly);
 
-    [Theory]
-    [MemberData(nameof(Layers))]
-    public void Directory_uses_only_the_directories_listed_before_it(string parent, string[] directories)
+        AssertLayers(core, "EtcdProbeExporter",
+            "Common", "Configuration", "MemberMetrics", "Etcd", "Probing", "Health", "Monitoring", "Metrics", "Web", "Hosting");
+    }
+
+    [Fact]
+    public void Application_directory_uses_only_those_listed_before_it()
     {
-        string[] layers = [.. directories.Append("").Distinct()];
-        var files = SourceFiles.Where(file => file.Path.StartsWith($"{parent}/", StringComparison.Ordinal)).ToList();
+        var application = Types.InAssembly(typeof(ExporterService).Assembly);
 
-        var violations =
-            from file in files
-            from used in files
-            where layers.IndexOf(GetDirectory(used)) > layers.IndexOf(GetDirectory(file)) && file.Uses(used)
-            select $"{file.Path} uses {used.Path}";
-
-        files.Select(GetDirectory).Append("").Distinct().Should().BeEquivalentTo(layers);
-        string.Join('\n', violations).Should().BeEmpty();
-
-        string GetDirectory(SourceFile file) => file.Path[(parent.Length + 1)..].Split('/') is [var first, _, ..] ? first : "";
+        AssertLayers(application, "EtcdProbeExporter",
+            "Common", "Parsing", "Alerting", "Logging", "Configuration", "Probing", "Diagnostics", "Metrics", "Upgrade", "Incidents",
+            "Runbooks", "Reports", "StatusPage", "Web", "Cli", "Hosting");
+        AssertLayers(application, "EtcdProbeExporter.Incidents", "Timeline", "Tracking", "Journal", Root);
+        AssertLayers(application, "EtcdProbeExporter.Reports", Root, "Json", "Text");
+        AssertLayers(application, "EtcdProbeExporter.Diagnostics", "Model", "Tracking", "Checks", "Advice", Root);
+        AssertLayers(application, "EtcdProbeExporter.Diagnostics.Checks",
+            "Evidence", "Space", "Data", "Releases", "Network", "Load", "LeasesAndWatches", "Credentials", "Consensus", "Membership",
+            "Lifecycle", "Exporter", "Latency", "Disk");
     }
 
     /// <summary>The later stages receive a diagnosis, whose steps have passed the policy. They neither run one nor write a step.</summary>
@@ -110,6 +92,26 @@ public sealed partial class ArchitectureTests
             || (InnermostParentheses().Replace(code, "_") is var outer && outer != code && HasConditionalAssertion(outer));
     }
 
+    /// <summary>Namespaces match directories (IDE0130). The compiler inlines constants, so their use is not seen.</summary>
+    private static void AssertLayers(Types project, string parent, params string[] directories)
+    {
+        // The two projects share namespaces, so the rules name types.
+        var types = project.That().ResideInNamespace(parent).GetTypes()
+            .ToLookup(type => type.ReflectionType.Namespace![parent.Length..].TrimStart('.').Split('.')[0], type => type.FullName);
+        types.Select(directory => directory.Key).Should().BeEquivalentTo(directories);
+
+        foreach (var (index, directory) in directories.SkipLast(1).Index())
+        {
+            var pattern = directory == Root ? $"^{parent}$" : $@"^{parent}\.{directory}\b";
+            string[] laterTypes = [.. directories.Skip(index + 1).SelectMany(later => types[later])];
+
+            var result = project.That().ResideInNamespaceMatching(pattern)
+                .ShouldNot().HaveDependencyOnAny(laterTypes).GetResult();
+
+            result.FailingTypes.Select(type => $"{type.FullName}: {type.Explanation}").Should().BeEmpty();
+        }
+    }
+
     private static SourceFile[] ReadSourceFiles(string directory) =>
     [
         .. from fullPath in Directory.GetFiles(Path.Combine(Repository.Root, directory), "*.cs", SearchOption.AllDirectories)
@@ -136,30 +138,5 @@ public sealed partial class ArchitectureTests
     [GeneratedRegex("""\x22(\\.|[^\x22\\\n])*\x22""")]
     private static partial Regex StringLiteral();
 
-    [GeneratedRegex(@"(^|\s)//.*")]
-    private static partial Regex Comment();
-
-    [GeneratedRegex(@"(?m)^(?:internal|public) (?:[a-z]+ )+([A-Z]\w*)")]
-    private static partial Regex TypeDeclaration();
-
-    [GeneratedRegex(@"(?m)^namespace EtcdProbeExporter\.(.+);")]
-    private static partial Regex NamespaceDeclaration();
-
-    private sealed record SourceFile(string Path, string Text)
-    {
-        private string Code => field ??= Comment().Replace(Text, "");
-
-        private string Namespace => field ??= NamespaceDeclaration().Match(Code).Groups[1].Value;
-
-        private HashSet<string> Words => field ??= [.. Word().Matches(Code).Select(match => match.Value)];
-
-        private string[] Types => field ??= [.. TypeDeclaration().Matches(Code).Select(match => match.Groups[1].Value)];
-
-        /// <summary>
-        /// Returns whether this file names both a type and the namespace of the other. The using directives alone do not show that, because
-        /// the projects share namespaces, and a parent namespace needs no directive.
-        /// </summary>
-        public bool Uses(SourceFile other) =>
-            Words.Overlaps(other.Types) && Regex.IsMatch(Code, $@"\b{Regex.Escape(other.Namespace)}[.;]");
-    }
+    private sealed record SourceFile(string Path, string Text);
 }

@@ -4,6 +4,10 @@ namespace EtcdProbeExporter.Tests;
 /// A clock that advances only when a test advances it. Timers fire on the calling thread in order of their due time. The period is ignored,
 /// so a timer fires once until it is rescheduled. This lets a test detect when a timer loop has finished an iteration.
 /// </summary>
+/// <remarks>
+/// <see cref="FakeTimeProvider"/> cannot list its timers or fire only one. It also jumps to the new time before it fires them, which the
+/// exporter takes for a pause.
+/// </remarks>
 internal sealed class ManualTimeProvider : TimeProvider
 {
     private static readonly DateTimeOffset BootTime = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);

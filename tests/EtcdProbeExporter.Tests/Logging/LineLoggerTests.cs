@@ -8,6 +8,7 @@ namespace EtcdProbeExporter.Tests.Logging;
 
 public sealed class LineLoggerTests : IDisposable
 {
+    private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 11, 21, 1, 2, 3, 456, TimeSpan.Zero));
     private readonly StringWriter _output = new();
 
     public void Dispose() => _output.Dispose();
@@ -78,7 +79,7 @@ public sealed class LineLoggerTests : IDisposable
     public void Entries_below_the_minimum_level_and_framework_info_are_filtered()
     {
         using var services = new ServiceCollection()
-            .AddLogging(new LineLoggerProvider(_output, new LogConfiguration(), new FixedTimeProvider()).AddTo)
+            .AddLogging(new LineLoggerProvider(_output, new LogConfiguration(), _time).AddTo)
             .BuildServiceProvider();
         var factory = services.GetRequiredService<ILoggerFactory>();
 
@@ -94,7 +95,7 @@ public sealed class LineLoggerTests : IDisposable
     [Fact]
     public void Concurrent_entries_do_not_interleave()
     {
-        using var provider = new LineLoggerProvider(_output, new LogConfiguration(), new FixedTimeProvider());
+        using var provider = new LineLoggerProvider(_output, new LogConfiguration(), _time);
         var logger = provider.CreateLogger("x");
 
         Parallel.For(0, 1000, i => logger.LogInformation("{Number}", i));
@@ -126,7 +127,7 @@ public sealed class LineLoggerTests : IDisposable
 
     private ILogger CreateLogger(LogConfiguration? configuration = null)
     {
-        using var provider = new LineLoggerProvider(_output, configuration ?? new LogConfiguration(), new FixedTimeProvider());
+        using var provider = new LineLoggerProvider(_output, configuration ?? new LogConfiguration(), _time);
         return provider.CreateLogger("EtcdProbeExporter.Probing.Prober");
     }
 

@@ -14,7 +14,7 @@ public sealed class ProtobufWriterTests
         .Total("kept_elsewhere_total", "Has no start time.", value => value)
         .Histogram("latency_seconds", "Latency.", [0.5, 1], ["op"], value => [new Sample(value, "put")]);
 
-    private readonly MetricRegistry _registry = new(new SettableTimeProvider(Start));
+    private readonly MetricRegistry _registry = new(new FakeTimeProvider(Start));
     private readonly SeriesSet<double> _series;
 
     public ProtobufWriterTests() => _series = new(_registry.GetFamilies(Table), "z\"1");

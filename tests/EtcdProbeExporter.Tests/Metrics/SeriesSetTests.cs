@@ -14,7 +14,7 @@ public sealed class SeriesSetTests
         .Total("t_total", "Help.", sample => sample.Value)
         .Histogram("h", "Help.", [1], ["n"], sample => [sample]);
 
-    private readonly SettableTimeProvider _time = new(DateTimeOffset.UnixEpoch);
+    private readonly FakeTimeProvider _time = new(DateTimeOffset.UnixEpoch);
     private readonly MetricRegistry _registry;
 
     public SeriesSetTests() => _registry = new MetricRegistry(_time);
@@ -83,10 +83,10 @@ public sealed class SeriesSetTests
         removed.Remove();
         (await _registry.GetSeriesAsync()).Keys.Should().HaveCount(3).And.OnlyContain(series => series.Contains("who=you"));
 
-        _time.Now += TimeSpan.FromHours(1);
+        _time.Advance(TimeSpan.FromHours(1));
         new SeriesSet<Sample>(families, "me").Record(new Sample(0, "a"));
         (await _registry.GetSeriesAsync()).Should().Contain("c_total{n=a,who=me}", 0);
         families.All[0].Family.Series.Select(series => (series.Labels[0], series.StartedAt!.ToDateTimeOffset())).Should()
-            .BeEquivalentTo([("me", _time.Now), ("you", DateTimeOffset.UnixEpoch)]);
+            .BeEquivalentTo([("me", _time.GetUtcNow()), ("you", DateTimeOffset.UnixEpoch)]);
     }
 }

@@ -65,7 +65,7 @@ public sealed class ClusterProbingTests
     [InlineData(-1)]
     public void Writable_is_unaffected_by_wall_clock_changes(int days)
     {
-        var time = new AdjustableWallClock();
+        var time = new SteppingWallClock(TimeProvider.System);
         var pauses = new PauseDetector(time);
         var state = new OperationState(ProbeOperation.Put, DelegateObserver.None, new ResultExpiry(Window, time, pauses), time, pauses);
         state.End(new ProbeResult(), time.Now(), time.Now());
@@ -106,12 +106,4 @@ public sealed class ClusterProbingTests
     }
 
     private static bool? IsWritable(params OperationSnapshot[] puts) => ClusterProber.IsWritable(puts, Now - Window, [null]);
-
-    /// <summary>A time provider whose wall clock can jump without affecting the monotonic clock.</summary>
-    private sealed class AdjustableWallClock : TimeProvider
-    {
-        public TimeSpan Step { get; set; }
-
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Step;
-    }
 }

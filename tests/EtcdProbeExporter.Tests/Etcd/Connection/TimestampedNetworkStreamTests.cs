@@ -48,7 +48,7 @@ public sealed class TimestampedNetworkStreamTests : IDisposable
     [InlineData(-2)]
     public async Task Arrival_time_is_unknown_after_a_wall_clock_change(int hours)
     {
-        await using var stream = new TimestampedNetworkStream(_client, new SettableTimeProvider(Time.GetUtcNow().AddHours(hours)));
+        await using var stream = new TimestampedNetworkStream(_client, new FakeTimeProvider(Time.GetUtcNow().AddHours(hours)));
         await SendAsync(1);
 
         (await stream.ReadAsync(new byte[8])).Should().Be(1);
