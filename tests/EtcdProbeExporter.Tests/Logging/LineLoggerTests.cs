@@ -1,6 +1,5 @@
 using System.Text.Json;
 using EtcdProbeExporter.Logging;
-using EtcdProbeExporter.Tests.Common;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
