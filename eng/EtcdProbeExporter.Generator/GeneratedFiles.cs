@@ -34,6 +34,7 @@ public static class GeneratedFiles
         // a GitRepository, and would then install the chart without dashboards and without an error.
         .. CopyDashboardsToChart(),
         new($"{ChartDirectory}/files/alertmanager.yml", () => ShippedFiles.ReadResource("rules/alertmanager.yml")),
+        new($"{ChartDirectory}/files/receivers.json", () => ChartJson.Format(ChartReceivers.Generate()) + "\n"),
         new($"{ChartDirectory}/files/rules.json", () => ChartJson.Format(ChartRules.Generate()) + "\n"),
         new($"{ChartDirectory}/files/settings.json", () => ChartJson.Format(ChartSettings.Generate()) + "\n"),
         GeneratedFile.CreatePartial($"{ChartDirectory}/values.schema.json", ChartSchema.Update),

@@ -6,8 +6,12 @@ namespace EtcdProbeExporter.Generator;
 /// <summary>Generates the files in deploy/kubernetes/operator that must match what the chart renders by default.</summary>
 internal static class OperatorManifests
 {
-    public static string GenerateRules() => RuleGenerator.GenerateManifest(
-        new RuleValues(new Dictionary<string, string> { ["labels.namespace"] = "kube-system", ["EtcdProbeWatchdog.enabled"] = "false" }));
+    public static string GenerateRules()
+    {
+        var settings = new Dictionary<string, string> { ["labels.namespace"] = "kube-system", ["EtcdProbeWatchdog.enabled"] = "false" };
+        var manifest = RuleGenerator.GenerateManifest(new RuleValues(settings));
+        return manifest.Replace("\n    rules:\n", "\n    interval: 15s\n    rules:\n", StringComparison.Ordinal);
+    }
 
     public static string GenerateInhibitionRules()
     {

@@ -236,6 +236,8 @@ prometheusRule:
   namespace: ""
   additionalLabels: {}
   annotations: {}
+  # How often the rules are evaluated. The published times to a page assume 15s. If "", Prometheus's evaluation interval applies.
+  interval: 15s
   # Installs EtcdProbeWatchdog, which always fires. Route it first, because kube-prometheus-stack discards only the alert named Watchdog.
   # If null, helm upgrade keeps the alert if it is installed. helm template and Argo CD cannot check that, so set true to keep it there.
   watchdog: null
@@ -256,14 +258,19 @@ prometheusRule:
 
 # AlertmanagerConfig with inhibition rules, so that a hung disk pages once. It is installed with the PrometheusRule, if the cluster has the
 # CRD. The operator applies it only to alerts whose namespace label is its own namespace, so every alert gets that label.
-# kube-prometheus-stack groups notifications by that label, so critical alerts need the route that the installation notes print.
-# The chart cannot install that route, because the operator restricts an AlertmanagerConfig to its own receivers and sets continue: true
-# (prometheus-operator, pkg/alertmanager/amcfg.go).
 alertmanagerConfig:
   enabled: true
   namespace: ""
   additionalLabels: {}
   annotations: {}
+  # Each receiver adds an AlertmanagerConfig with a route. Leave them empty if your own routes match these alerts, or both would notify.
+  # Write a receiver as in an AlertmanagerConfig, without its name. Its Secrets must be in the namespace above, or else in the release's.
+  # For PagerDuty, Slack and email, the chart fills in the notification text and links that you do not set, and enables sendResolved.
+  receivers:
+    # For critical alerts, such as {pagerdutyConfigs: [{routingKey: {name: etcd-receivers, key: pagerduty}}]}.
+    pages: {}
+    # For warnings, such as {slackConfigs: [{apiURL: {name: etcd-receivers, key: slack}}]}.
+    tickets: {}
 
 # Dashboard ConfigMaps for the Grafana sidecar. Enable them in only one release.
 dashboards:

@@ -1,5 +1,8 @@
-# Values for the kube-prometheus-stack chart. See docs/kubernetes.md.
-# Helm replaces lists. For an existing stack, merge these entries into your own values instead, as step 3 there shows.
+# Values for the kube-prometheus-stack chart, for a site that keeps all routes in the stack. See "Your own route" in docs/alerting.md.
+# Do not combine these routes with the exporter chart's alertmanagerConfig.receivers, or every alert notifies twice.
+# Helm replaces lists, so for an existing stack, merge these entries into your own values.
+# Install the notification text with: --set-file 'alertmanager.templateFiles.etcd\.tmpl=rules/etcd.tmpl'
+# The stack silently ignores the routes and that file if alertmanagerSpec sets useExistingSecret or alertmanagerConfiguration.
 
 # The exporter's chart scrapes etcd, so each member would count twice. This also removes the stack's own etcd alerts and dashboard.
 # "Using the etcd mixin too" in docs/alerting.md says what you lose.
@@ -13,25 +16,19 @@ alertmanager:
         # Keep this route first. The stack groups alerts by namespace, so a page would wait up to 5 minutes behind a warning.
         - matchers: ['alertname =~ "Etcd.+"', 'severity = "critical"']
           receiver: pager
-          group_by: [etcd_cluster, cluster]
+          group_by: [etcd_problem, etcd_cluster, cluster]
           group_wait: 10s
           group_interval: 30s
           repeat_interval: 4h
           routes:
-            # Outages, slowness and resources that run out each form a group, so that an acknowledged page hides no other problem.
-            - matchers: ['alertname =~ "EtcdClusterWritesFailing|EtcdClusterReadsFailing|EtcdQuorumLost|EtcdNoLeader|EtcdWriteErrorBudgetBurn|EtcdAlarmNoSpace|EtcdClusterNotMonitored|EtcdSplitBrain|EtcdConsistencyViolation|EtcdDataRolledBack|EtcdAlarmCorrupt"']
-            - matchers: ['alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn"']
-              group_interval: 5m
-            - matchers: ['alertname =~ "EtcdCertificateExpiring|EtcdDatabaseFillingUp|EtcdDiskSpaceLow"']
-        # Warnings, such as that for a member that is down, open one ticket per alert name and cluster.
+            - { matchers: ['etcd_problem = "slowness"'], group_interval: 5m }
+            - { matchers: ['etcd_problem = ""'], group_by: [alertname, etcd_cluster, cluster] }
         - matchers: ['alertname =~ "Etcd.+"', 'severity = "warning"']
           receiver: tickets
-          group_by: [alertname, etcd_cluster, cluster]
+          group_by: [etcd_problem, etcd_cluster, cluster]
           repeat_interval: 24h
           routes:
-            # One slow disk fires several of these warnings, so they share a ticket.
-            - matchers: ['alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdHeartbeatsLate|EtcdFrequentLeaderChanges|EtcdClusterWritesTimedOut|EtcdWriteErrorBudgetBurn"']
-              group_by: [etcd_cluster, cluster]
+            - { matchers: ['etcd_problem = ""'], group_by: [alertname, etcd_cluster, cluster] }
         # The stack's default route.
         - matchers: ['alertname = "Watchdog"']
           receiver: "null"

@@ -20,6 +20,7 @@ metadata:
 spec:
   groups:
   - name: etcd-probe-exporter
+    interval: 15s
     rules:
     # The next four series serve EtcdClusterNotMonitored. Some read their own previous value, so they last as long as their condition does.
     # When a target in an exporter's job appeared, if all of its scrapes have failed. It may be a new pod that cannot start.
@@ -373,6 +374,7 @@ spec:
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
   # Names and IDs for the other groups. This group has no alerts.
   - name: etcd-probe-identity
+    interval: 15s
     rules:
     # The node label of the exporter on each host. That of a node that is down is remembered for six hours.
     - record: host:etcd_probe_exporter_node:info
@@ -433,6 +435,7 @@ spec:
           > min by (etcd_cluster, cluster_id) (last_over_time(etcd_probe_cluster_revision[1m30s]))
   # The paging alerts for outages, after the exceptions and the diagnosis that they use.
   - name: etcd-probe-outage
+    interval: 15s
     rules:
     # An exporter is isolated if an operation does not work for it, but works for another exporter, which last succeeded over 10s later than
     # it did. The 10s keep a success from just before an outage from counting. EtcdProbeExporterIsolated then warns instead of a page.
@@ -1009,6 +1012,7 @@ spec:
           {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   - name: etcd-probe-cluster
+    interval: 15s
     rules:
     # For links: the exporter whose diagnosis is used, or else any. The last operand serves alerts that have no etcd_cluster label.
     - record: etcd:exporter:info
@@ -1293,6 +1297,7 @@ spec:
           {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   - name: etcd-probe-endpoint
+    interval: 15s
     rules:
     # Pages if a voting member has no leader and fails linearizable reads, while the cluster serves them. Any exporter can show the latter,
     # because a sidecar probes only its own member. A learner has another state.
@@ -1549,6 +1554,7 @@ spec:
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   # Which exporters' writes count toward the budgets in the next group. This group has no alerts.
   - name: etcd-probe-budget-sources
+    interval: 15s
     rules:
     # Successful cluster writes, and the slow ones among them.
     - record: instance:etcd_probe_puts:total
@@ -1626,6 +1632,7 @@ spec:
   # Multiwindow, multi-burn-rate alerts (Google, The Site Reliability Workbook, table 5-8). A burn rate of 1 uses up the monthly budget in
   # exactly a month. The alerts follow the series that they use.
   - name: etcd-probe-error-budget
+    interval: 15s
     rules:
     # The fraction and number of failed and of slow cluster writes. Each value is the highest of any counted exporter.
     - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
@@ -1842,6 +1849,7 @@ spec:
           {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   - name: etcd-probe-upkeep
+    interval: 15s
     rules:
     # Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
     # size, barely changes on defragmentation. One sample per hour from any exporter is enough.
@@ -2144,6 +2152,7 @@ spec:
   # The disks: first the measurements, which keep every label of the target, and then the alerts.
   # A slow disk lasts for days, with calm minutes in between. Its alerts therefore have a long keep_firing_for, so that they notify once.
   - name: etcd-server
+    interval: 15s
     rules:
     # The p99 over five minutes. It is interpolated within buckets that double in size, so steady 17ms operations give a p99 of almost 32ms.
     - record: instance:etcd_wal_fsync_seconds:p99
@@ -2535,6 +2544,7 @@ spec:
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   # Whether the disk alerts have data.
   - name: etcd-server-scrapes
+    interval: 15s
     rules:
     # The members that respond to an exporter's reads, and so should be scraped. Proxies and kine have no member_info.
     # The targets of a site's own etcd job match no cluster, so a member is left out if the etcd_server_id of such a target names it.
@@ -2619,6 +2629,7 @@ spec:
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   # The peer network, watchers, open files and the size of the database.
   - name: etcd-server-resources
+    interval: 15s
     rules:
     # The 4m range is shorter than the "for" duration, so a single stall does not fire.
     - alert: EtcdHeartbeatsLate

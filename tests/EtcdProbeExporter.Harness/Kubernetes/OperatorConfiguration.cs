@@ -13,7 +13,7 @@ internal sealed class OperatorConfiguration(RenderedChart chart, int speedup)
 {
     /// <summary>
     /// Not accelerated, because the exporter is not: it must confirm a stall before it advises a disruptive step. In production, the
-    /// alert's <c>for</c> duration and a 30-second evaluation interval allow at least 30 seconds for that.
+    /// alert's <c>for</c> duration, the evaluation interval and the group wait allow at least 30 seconds for that.
     /// </summary>
     private static readonly TimeSpan GroupWait = TimeSpan.FromSeconds(35);
 
@@ -23,6 +23,11 @@ internal sealed class OperatorConfiguration(RenderedChart chart, int speedup)
     public string CreateRules()
     {
         var rules = chart.Get("PrometheusRule")["spec"]!.DeepClone();
+        foreach (var group in rules["groups"]!.AsArray())
+        {
+            group!["interval"] = AcceleratedRules.Divide(group["interval"]!.ToString(), speedup);
+        }
+
         foreach (var rule in rules["groups"]!.AsArray().SelectMany(group => group!["rules"]!.AsArray()).Select(rule => rule!.AsObject()))
         {
             rule["expr"] = AcceleratedRules.Accelerate(rule["expr"]!.ToString(), default, speedup);

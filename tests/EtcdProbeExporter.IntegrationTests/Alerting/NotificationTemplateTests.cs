@@ -1,6 +1,8 @@
 using System.Net.Http.Json;
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
+using EtcdProbeExporter.IntegrationTests.Deploy;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
@@ -24,15 +26,17 @@ public sealed class NotificationTemplateTests
     [ToolFact("prometheus-alertmanager")]
     public async Task Current_diagnosis_provides_the_title_and_the_step_and_an_unexplained_alert_adds_its_own()
     {
+        var first = CreateAlert("EtcdA", "First. Do now: Old step.", "Old diagnosis.", "Old step.");
+        var second = CreateAlert("EtcdB", "Second. Do now: New step.", "New diagnosis.", "New step.");
         var notifications = await NotifyAsync(
-            CreateAlert("A", "First. Do now: Old step.", "Old diagnosis.", "Old step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
-            CreateAlert("B", "Second. Do now: New step.", "New diagnosis.", "New step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-1) },
-            CreateAlert("C", "Third. Do now: Renew the certificate.", "Newest diagnosis.", step: ""));
+            first with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
+            second with { StartsAt = DateTime.UtcNow.AddMinutes(-1) },
+            CreateAlert("EtcdC", "Third. Do now: Renew the certificate.", "Newest diagnosis.", step: ""));
 
         notifications.Values.Should().AllBeEquivalentTo(new Notification(
-            "etcd prod: New diagnosis. [A and others in prod]",
-            "Do now: New step.\n\n- A: First.\n- B: Second.\n- C: Third. Also do: Renew the certificate.\n\n"
-                + "Status page: http://x:10379/\nRunbook: http://x:10379/runbooks/B"),
+            "etcd prod: New diagnosis. [EtcdA and others in prod]",
+            "Do now: New step.\n\n- EtcdA: First.\n- EtcdB: Second.\n- EtcdC: Third. Also do: Renew the certificate.\n\n"
+                + "Status page: http://x:10379/\nRunbook: http://x:10379/runbooks/EtcdB"),
             options => options.Excluding(notification => notification.TitleLink));
     }
 
@@ -40,13 +44,14 @@ public sealed class NotificationTemplateTests
     [ToolFact("prometheus-alertmanager")]
     public async Task New_page_after_a_recovery_does_not_repeat_the_old_diagnosis()
     {
+        var first = CreateAlert("EtcdA", "First. Do now: Old step.", "Old diagnosis.", "Old step.");
         var notifications = await NotifyAsync(
-            CreateAlert("A", "First. Do now: Old step.", "Old diagnosis.", "Old step.") with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
-            CreateAlert("B", "Second. Do now: Own step.", diagnosis: "", step: ""));
+            first with { StartsAt = DateTime.UtcNow.AddMinutes(-2) },
+            CreateAlert("EtcdB", "Second. Do now: Own step.", diagnosis: "", step: ""));
 
         notifications.Values.Should().AllSatisfy(notification =>
         {
-            notification.Title.Should().Be("etcd prod: Summary of B. [A and others in prod]");
+            notification.Title.Should().Be("etcd prod: Summary of EtcdB. [EtcdA and others in prod]");
             notification.Text.Should().StartWith("Do now: Own step.").And.NotContain("Old step.");
         });
     }
@@ -100,17 +105,17 @@ public sealed class NotificationTemplateTests
     [ToolFact("prometheus-alertmanager")]
     public async Task Title_names_an_alert_that_still_fires()
     {
-        var first = CreateAlert("A", "First. Do now: Old step.", diagnosis: "", step: "");
+        var first = CreateAlert("EtcdA", "First. Do now: Old step.", diagnosis: "", step: "");
         await using var inbox = await NotificationInbox.StartAsync();
         await using var webhook = await WebhookReceiver.StartAsync();
         await using var alertmanager =
             await AlertmanagerProcess.StartAsync(inbox.Connect(AcceleratedRules.CreateAlertmanagerConfig(webhook.Url)));
-        await PostAsync(alertmanager, first, CreateAlert("B", "Second. Do now: Step.", diagnosis: "", step: ""));
-        await AwaitTitleAsync("[A and others in prod]");
+        await PostAsync(alertmanager, first, CreateAlert("EtcdB", "Second. Do now: Step.", diagnosis: "", step: ""));
+        await AwaitTitleAsync("[EtcdA and others in prod]");
 
         await PostAsync(alertmanager, first with { EndsAt = DateTime.UtcNow });
 
-        await AwaitTitleAsync("(1 resolved, 1 still firing) [B and others in prod]");
+        await AwaitTitleAsync("(1 resolved, 1 still firing) [EtcdB and others in prod]");
 
         Task AwaitTitleAsync(string ending) => Condition.EventuallyAsync(
             () => Task.FromResult(inbox.Latest),
@@ -121,8 +126,8 @@ public sealed class NotificationTemplateTests
 
     [ToolFact("prometheus-alertmanager")]
     public async Task Slack_title_links_to_the_status_page() =>
-        (await NotifyAsync(CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink.Should()
-            .Be("http://x:10379/");
+        (await NotifyAsync(CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink
+            .Should().Be("http://x:10379/");
 
     [ToolFact("prometheus-alertmanager")]
     public async Task Alert_that_the_diagnosis_does_not_explain_keeps_its_own_title_and_step()
@@ -140,22 +145,66 @@ public sealed class NotificationTemplateTests
     public async Task Member_name_stays_text_in_each_format()
     {
         const string Name = "<!channel> &amp; {{ .X }}\r\nBcc: <b>";
-        var notifications = await NotifyAsync(CreateAlert("A", $"{Name} fails. Do now: Stop {Name}.", $"{Name} is down.", $"Stop {Name}."));
+        var alert = CreateAlert("EtcdA", $"{Name} fails. Do now: Stop {Name}.", $"{Name} is down.", $"Stop {Name}.");
+
+        var notifications = await NotifyAsync(alert);
 
         notifications.Should().AllSatisfy(pair =>
         {
             var shown = pair.Key == NotificationInbox.Slack
                 ? "&lt;!channel&gt; &amp;amp; {{ .X }} Bcc: &lt;b&gt;"
                 : "<!channel> &amp; {{ .X }} Bcc: <b>";
-            pair.Value.Title.Should().Be($"etcd prod: {shown} is down. [A in prod]");
-            pair.Value.Text.Should().StartWith($"Do now: Stop {shown}.\n\n- A: {shown} fails.\n");
+            pair.Value.Title.Should().Be($"etcd prod: {shown} is down. [EtcdA in prod]");
+            pair.Value.Text.Should().StartWith($"Do now: Stop {shown}.\n\n- EtcdA: {shown} fails.\n");
         });
+    }
+
+    [ToolFact("prometheus-alertmanager")]
+    public async Task Test_page_has_no_empty_runbook_line()
+    {
+        var alert = CreateAlert("EtcdTestPage", "This is a test.", diagnosis: "", step: "");
+        alert.Annotations.Remove("runbook_url");
+
+        (await NotifyAsync(alert)).Values.Should().AllSatisfy(notification => notification.Text.Should().NotContain("Runbook"));
+    }
+
+    [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
+    public async Task Receivers_of_the_chart_send_the_same_text_without_the_template_file()
+    {
+        var objects = Helm.TemplateValues("""
+            etcd: { distribution: kubeadm }
+            alertmanagerConfig:
+              receivers:
+                pages:
+                  slackConfigs: [{ apiURL: "https://hooks.slack.com/a" }]
+                  pagerdutyConfigs: [{ routingKey: a }]
+                  emailConfigs: [{ to: a@example.com, from: b@example.com, smarthost: "smtp.example.com:587" }]
+            """);
+        var receiver = ChartRoutes.GetReceiver(objects, "pages");
+        PostedAlert[] alerts =
+        [
+            CreateAlert("EtcdA", "<m0> fails. Do now: Stop <m0>.", "<m0> is down.", "Stop <m0>."),
+            CreateAlert("EtcdB", "Second. Do now: Own step.", "<m0> is down.", step: ""),
+        ];
+
+        var fromChart = await NotifyAsync(UseChartReceivers, alerts);
+
+        fromChart.Should().BeEquivalentTo(await NotifyAsync(alerts), options => options.Excluding(member => member.Name == "TitleLink"));
+
+        string UseChartReceivers(string example)
+        {
+            var withoutReceivers = example[..example.IndexOf("    slack_configs:", StringComparison.Ordinal)];
+            return Regex.Replace(withoutReceivers, "(?m)^templates:.*", "") + Format("slack") + Format("pagerduty") + Format("email");
+        }
+
+        string Format(string name) =>
+            $"    {name}_configs: [{ChartRoutes.ConvertIntegration(receiver[$"{name}Configs"]![0]!).ToJsonString()}]\n";
     }
 
     /// <summary>The configuration is in a directory of its own, as on Debian.</summary>
     [ToolTheory("prometheus-alertmanager")]
-    [InlineData("rules", "etcd prod: Diagnosis. [A in prod]")]
-    [InlineData("missing", "[A in prod]")]
+    [InlineData("rules", "etcd prod: Diagnosis. [EtcdA in prod]")]
+    [InlineData("missing", "[EtcdA in prod]")]
     public async Task Page_arrives_if_the_template_is_with_the_rules_and_also_if_it_is_missing(string rulesDirectory, string title)
     {
         var example = await File.ReadAllTextAsync(Path.Combine(RuleFiles.RulesDirectory, "alertmanager.yml"));
@@ -167,7 +216,7 @@ public sealed class NotificationTemplateTests
             .Replace("group_wait: 10s", "group_wait: 0s", StringComparison.Ordinal);
         await using var alertmanager = await AlertmanagerProcess.StartAsync(configuration);
 
-        await PostAsync(alertmanager, CreateAlert("A", "First. Do now: Step.", "Diagnosis.", "Step."));
+        await PostAsync(alertmanager, CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis.", "Step."));
 
         var notifications = await Condition.EventuallyAsync(
             () => Task.FromResult(inbox.Latest), latest => latest.Count == 3, Condition.Deadline, "every channel is notified");
@@ -175,7 +224,7 @@ public sealed class NotificationTemplateTests
     }
 
     private static PostedAlert CreateAlert(string name, string description, string diagnosis, string step) => new(
-        new() { ["alertname"] = name, ["severity"] = "critical", ["etcd_cluster"] = "prod" },
+        new() { ["alertname"] = name, ["severity"] = "critical", ["etcd_problem"] = "outage", ["etcd_cluster"] = "prod" },
         new()
         {
             ["summary"] = $"Summary of {name}.",
@@ -187,12 +236,15 @@ public sealed class NotificationTemplateTests
         },
         DateTime.UtcNow);
 
-    private static async Task<IReadOnlyDictionary<string, Notification>> NotifyAsync(params PostedAlert[] alerts)
+    private static Task<IReadOnlyDictionary<string, Notification>> NotifyAsync(params PostedAlert[] alerts) =>
+        NotifyAsync(example => example, alerts);
+
+    private static async Task<IReadOnlyDictionary<string, Notification>> NotifyAsync(Func<string, string> editExample, PostedAlert[] alerts)
     {
         await using var inbox = await NotificationInbox.StartAsync();
         await using var webhook = await WebhookReceiver.StartAsync();
-        await using var alertmanager =
-            await AlertmanagerProcess.StartAsync(inbox.Connect(AcceleratedRules.CreateAlertmanagerConfig(webhook.Url)));
+        var configuration = editExample(AcceleratedRules.CreateAlertmanagerConfig(webhook.Url));
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(inbox.Connect(configuration));
         await PostAsync(alertmanager, alerts);
 
         return await Condition.EventuallyAsync(

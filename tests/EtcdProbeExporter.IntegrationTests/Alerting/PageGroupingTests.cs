@@ -3,13 +3,12 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
-using EtcdProbeExporter.Harness.Kubernetes;
-using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Deploy;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
 
-/// <summary>Sends every critical alert through each shipped or documented route to a receiver that deduplicates like PagerDuty.</summary>
+/// <summary>Sends every alert through each shipped or documented route to a receiver that deduplicates like PagerDuty.</summary>
 public sealed class PageGroupingTests
 {
     private static readonly string[] Slowness =
@@ -30,28 +29,37 @@ public sealed class PageGroupingTests
 
     private static readonly string[][] Groups = [Slowness, RunningOut, Others, Outages];
 
+    private static readonly string[] SlowDiskWarnings =
+    [
+        .. Slowness, "EtcdProbeSlowWrites", "EtcdHeartbeatsLate", "EtcdFrequentLeaderChanges", "EtcdClusterWritesTimedOut",
+        "EtcdWriteErrorBudgetBurn", "EtcdProbeDiskSlow",
+    ];
+
+    private static readonly string[] DeadMemberWarnings = ["EtcdEndpointDown", "EtcdFaultToleranceExhausted"];
+
     [ToolTheory("prometheus-alertmanager")]
     [InlineData("rules/alertmanager.yml")]
     [InlineData("deploy/helm/examples/kube-prometheus-stack.yaml")]
-    [InlineData("docs/kubernetes.md")]
     [Trait("Run", "quick")]
     public async Task Each_kind_of_problem_rings_while_the_other_pages_are_open(string file) =>
-        await AssertRouteAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, file)));
+        await AssertRoutesAsync(FindRoutes(await File.ReadAllTextAsync(Path.Combine(Repository.Root, file))));
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Each_kind_of_problem_rings_with_the_chart_notes_route() => await AssertRouteAsync(await RunningProcess.RunAsync(
-        KubernetesTools.Helm,
-        [
-            "install", "exporter", Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter"), "--dry-run=client",
-            "--set=etcd.distribution=kubeadm",
-        ]));
+    public async Task Each_kind_of_problem_rings_with_the_routes_of_the_chart()
+    {
+        var values = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/helm/examples/kubeadm.yaml"));
+        var routes = ChartRoutes.GetRoutes(Helm.TemplateValues(values));
+        routes[0]!["receiver"] = "pager";
+
+        await AssertRoutesAsync(routes);
+    }
 
     /// <summary>The routes are copied by hand, so they can be older than the rules.</summary>
     [HistoryTheory("prometheus-alertmanager")]
     [InlineData("rules/alertmanager.yml")]
     [InlineData("deploy/helm/examples/kube-prometheus-stack.yaml")]
     public async Task Each_kind_of_problem_rings_with_the_route_of_the_previous_release(string file) =>
-        await AssertGroupsAsync(EarlierRelease.Previous.ReadFile(file));
+        await AssertGroupsAsync(FindRoutes(EarlierRelease.Previous.ReadFile(file)));
 
     [Fact]
     [Trait("Run", "quick")]
@@ -83,37 +91,64 @@ public sealed class PageGroupingTests
 
     [ToolFact("prometheus-alertmanager")]
     [Trait("Run", "quick")]
-    public async Task Warnings_about_one_slow_disk_share_a_ticket_that_its_page_does_not_inhibit()
+    public async Task Page_about_a_slow_disk_does_not_inhibit_its_ticket()
     {
-        string[] slowness =
-        [
-            .. Slowness, "EtcdProbeSlowWrites", "EtcdHeartbeatsLate", "EtcdFrequentLeaderChanges", "EtcdClusterWritesTimedOut",
-            "EtcdWriteErrorBudgetBurn",
-        ];
         await using var receiver = await WebhookReceiver.StartAsync();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(AcceleratedRules.CreateAlertmanagerConfig(receiver.Url));
 
         await PostAsync(alertmanager, Slowness, "critical");
-        await PostAsync(alertmanager, [.. slowness, "EtcdEndpointDown"], "warning");
+        await PostAsync(alertmanager, SlowDiskWarnings, "warning");
 
         await Condition.EventuallyAsync(
-            () => Task.FromResult(receiver.GetFiring("tickets").Count == slowness.Length + 1), Condition.Deadline, "all warnings arrive");
-        (await GetGroupsAsync(alertmanager, "tickets")).Should().BeEquivalentTo<string[]>([slowness, ["EtcdEndpointDown"]]);
+            () => Task.FromResult(receiver.GetFiring("tickets").Count == SlowDiskWarnings.Length),
+            Condition.Deadline,
+            "all warnings arrive");
     }
 
-    private static async Task AssertRouteAsync(string text)
+    private static async Task AssertRoutesAsync(JsonNode routes)
     {
-        FindCriticalRoute(text).Value.Should().Contain("repeat_interval: 4h", "kube-prometheus-stack would repeat a page only after 12h");
-        await AssertGroupsAsync(text);
-        await AssertOnlySlownessIsDampedAsync(text);
+        $"{FindPageRoute(routes)["repeat_interval"]}".Should().Be("4h", "kube-prometheus-stack would repeat a page only after 12h");
+        await Task.WhenAll(
+            AssertGroupsAsync(routes),
+            AssertOnlySlownessIsDampedAsync(routes),
+            AssertTicketsAsync(routes),
+            AssertUnlabeledAlertsAsync(routes));
+    }
+
+    private static async Task AssertTicketsAsync(JsonNode routes)
+    {
+        string[] warnings = [.. RuleFiles.Alerts.Where(rule => rule.Labels["severity"] == "warning").Select(rule => rule.Alert).Distinct()];
+        var separate = warnings.Except([.. SlowDiskWarnings, .. DeadMemberWarnings]).Select(name => new[] { name });
+        await using var inbox = await NotificationInbox.StartAsync();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfiguration(routes, inbox));
+
+        await PostAsync(alertmanager, warnings, "warning");
+
+        (await WaitForGroupsAsync(alertmanager, "tickets", warnings.Length)).Should()
+            .BeEquivalentTo<string[]>([SlowDiskWarnings, DeadMemberWarnings, .. separate]);
+    }
+
+    /// <summary>Older rules, and an edited copy of an older minimal.yml, have no etcd_problem label.</summary>
+    private static async Task AssertUnlabeledAlertsAsync(JsonNode routes)
+    {
+        await using var inbox = await NotificationInbox.StartAsync();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfiguration(routes, inbox));
+        await PostAsync(alertmanager, ["EtcdWalFsyncSlow"], "critical", hasProblemLabel: false);
+        await WaitForPagesAsync(inbox, 1);
+
+        await PostAsync(alertmanager, ["EtcdQuorumLost"], "critical", hasProblemLabel: false);
+        await PostAsync(alertmanager, ["EtcdEndpointDown", "EtcdBackupOld"], "warning", hasProblemLabel: false);
+
+        (await WaitForPagesAsync(inbox, 2))[1].Text.Trim().Should().Be("EtcdQuorumLost");
+        (await WaitForGroupsAsync(alertmanager, "tickets", alerts: 2)).Should().HaveCount(2);
     }
 
     /// <summary>One Prometheus replica keeps sending that a hold has ended, and the other that it continues.</summary>
-    private static async Task AssertOnlySlownessIsDampedAsync(string text)
+    private static async Task AssertOnlySlownessIsDampedAsync(JsonNode routes)
     {
         string[] alerts = ["EtcdWalFsyncSlow", "EtcdDiskStalled"];
         await using var inbox = await NotificationInbox.StartAsync();
-        var configuration = Regex.Replace(CreateConfiguration(text, inbox), "group_interval: (30s|1m)", "group_interval: 1s");
+        var configuration = Regex.Replace(CreateConfiguration(routes, inbox), """(?<="group_interval":")(30s|1m)""", "1s");
         await using var alertmanager = await AlertmanagerProcess.StartAsync(configuration);
         await PostAsync(alertmanager, alerts, "critical");
         await WaitForPagesAsync(inbox, 2);
@@ -135,10 +170,10 @@ public sealed class PageGroupingTests
         int CountRings(string alert) => inbox.Pages.Count(page => page.Text.Contains(alert, StringComparison.Ordinal));
     }
 
-    private static async Task AssertGroupsAsync(string text)
+    private static async Task AssertGroupsAsync(JsonNode routes)
     {
         await using var inbox = await NotificationInbox.StartAsync();
-        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfiguration(text, inbox));
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfiguration(routes, inbox));
 
         foreach (var (index, names) in Groups.Index())
         {
@@ -151,6 +186,13 @@ public sealed class PageGroupingTests
         (await GetGroupsAsync(alertmanager, "pager")).Should().BeEquivalentTo(Groups);
     }
 
+    private static Task<List<string[]>> WaitForGroupsAsync(AlertmanagerProcess alertmanager, string receiver, int alerts) =>
+        Condition.EventuallyAsync(
+            () => GetGroupsAsync(alertmanager, receiver),
+            groups => groups.Sum(group => group.Length) == alerts,
+            Condition.Deadline,
+            $"{alerts} alerts are routed to {receiver}");
+
     private static async Task<List<string[]>> GetGroupsAsync(AlertmanagerProcess alertmanager, string receiver)
     {
         using var http = new HttpClient();
@@ -159,21 +201,29 @@ public sealed class PageGroupingTests
         return [.. groups!.Select(group => group!["alerts"]!.AsArray().Select(alert => $"{alert!["labels"]!["alertname"]}").ToArray())];
     }
 
-    private static Match FindCriticalRoute(string text) =>
-        Regex.Match(text, @"(?m)^( *)- matchers: \[.*severity = ""?critical.*\n(?:\1  .*\n)+");
-
-    private static string CreateConfiguration(string text, NotificationInbox inbox)
+    /// <summary>Returns the routes in an Alertmanager configuration, or in the values of kube-prometheus-stack.</summary>
+    private static JsonNode FindRoutes(string text)
     {
-        var route = FindCriticalRoute(text);
-        route.Value.Should().Contain("group_wait: 10s", "the published times assume it");
+        var document = Yaml.ParseDocuments(text).Single();
+        var configuration = document["alertmanager"]?["config"] ?? document;
+        return configuration["route"]!["routes"]!;
+    }
+
+    private static JsonNode FindPageRoute(JsonNode routes) => routes.Items().First(route => $"{route["receiver"]}" == "pager");
+
+    private static string CreateConfiguration(JsonNode routes, NotificationInbox inbox)
+    {
+        $"{FindPageRoute(routes)["group_wait"]}".Should().Be("10s", "the published times assume it");
         return $$$"""
             global: { pagerduty_url: '{{{inbox.PagerDutyUrl}}}' }
             route:
               receiver: nobody
-              routes:
-            {{{Regex.Replace(route.Value, $"(?m)^{route.Groups[1]}(?=.)", "    ").Replace(": 10s", ": 1s", StringComparison.Ordinal)}}}
+              routes: {{{routes.ToJsonString().Replace("10s", "1s", StringComparison.Ordinal)}}}
             receivers:
               - name: nobody
+              - name: "null"
+              - name: watchdog
+              - name: tickets
               - name: pager
                 pagerduty_configs:
                   - routing_key: key
@@ -182,13 +232,31 @@ public sealed class PageGroupingTests
             """;
     }
 
-    private static async Task PostAsync(AlertmanagerProcess alertmanager, string[] names, string severity, DateTimeOffset? endsAt = null)
+    private static async Task PostAsync(
+        AlertmanagerProcess alertmanager, string[] names, string severity, DateTimeOffset? endsAt = null, bool hasProblemLabel = true)
     {
         using var http = new HttpClient();
         using var response = await http.PostAsJsonAsync(
-            $"http://127.0.0.1:{alertmanager.Port}/api/v2/alerts",
-            names.Select(alertname => new { labels = new { alertname, etcd_cluster = "prod", instance = "m0", severity }, endsAt }));
+            $"http://127.0.0.1:{alertmanager.Port}/api/v2/alerts", names.Select(name => new { labels = CreateLabels(name), endsAt }));
         response.EnsureSuccessStatusCode();
+
+        Dictionary<string, string> CreateLabels(string name)
+        {
+            var rule = RuleFiles.Alerts.First(rule => rule.Alert == name && rule.Labels["severity"] == severity);
+            var labels = new Dictionary<string, string>(rule.Labels)
+            {
+                ["alertname"] = name,
+                ["etcd_cluster"] = "prod",
+                ["instance"] = "m0",
+                ["namespace"] = "monitoring",
+            };
+            if (!hasProblemLabel)
+            {
+                labels.Remove("etcd_problem");
+            }
+
+            return labels;
+        }
     }
 
     private static Task<IReadOnlyList<Notification>> WaitForPagesAsync(NotificationInbox inbox, int count) => Condition.EventuallyAsync(

@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Alerting;
-using EtcdProbeExporter.Harness.Kubernetes;
 using EtcdProbeExporter.Harness.Network;
 using EtcdProbeExporter.Harness.Processes;
+using EtcdProbeExporter.IntegrationTests.Deploy;
 using EtcdProbeExporter.IntegrationTests.Support;
 
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
@@ -26,30 +26,33 @@ public sealed class StackRoutingTests : IAsyncLifetime
     private List<JsonNode> _rules = [];
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Documented_control_plane_installation_pages_while_alerts_of_other_workloads_fire()
+    public async Task Chart_without_a_route_pages_from_its_own_namespace_while_alerts_of_other_workloads_fire()
     {
         var namespaceName = Regex.Match(Page, @"helm install .* -n (\S+) .*kubeadm").Groups[1].Value;
-        await StartAsync(Yaml.ParseDocuments(await RunHelmAsync("template", namespaceName)), route: "");
+        await StartAsync(Helm.Template(namespaceName, "etcd.distribution=kubeadm"), routes: new JsonArray());
         await SendAndWaitAsync(CreateWorkloadWarning("kube-system"), CreateWorkloadWarning("monitoring"));
 
         await SendAndWaitAsync(CreateAlert("EtcdQuorumLost"));
     }
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Route_from_the_installation_notes_pages_for_the_chart_in_a_shared_namespace()
+    public async Task Route_of_the_chart_pages_in_a_shared_namespace()
     {
-        var objects = Yaml.ParseDocuments(await RunHelmAsync("template", "kube-system"));
-        await StartAsync(objects, FindRoute(await RunHelmAsync("install", "kube-system", "--dry-run=client")));
+        var objects = Helm.Template(
+            "kube-system", "etcd.distribution=kubeadm", "alertmanagerConfig.receivers.pages.webhookConfigs[0].url=a");
+        var routes = ChartRoutes.GetRoutes(objects);
+        routes[0]!["receiver"] = "pager";
+        await StartAsync(objects, routes);
 
         await AssertPagesAsync();
     }
 
     [ToolFact(Requirements.Kubernetes, "prometheus-alertmanager")]
-    public async Task Route_from_the_example_values_pages_for_the_kustomization()
+    public async Task Documented_route_pages_for_the_kustomization()
     {
         var files = Directory.GetFiles(Path.Combine(Repository.Root, "deploy/kubernetes/operator"));
-        var values = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/helm/examples/kube-prometheus-stack.yaml"));
-        await StartAsync([.. files.SelectMany(file => Yaml.ParseDocuments(File.ReadAllText(file)))], FindRoute(values));
+        var routes = Yaml.ParseDocuments(Manual.ReadBlock("docs/alerting.md", "group_by")).Single();
+        await StartAsync([.. files.SelectMany(file => Yaml.ParseDocuments(File.ReadAllText(file)))], routes);
 
         await AssertPagesAsync();
     }
@@ -61,21 +64,6 @@ public sealed class StackRoutingTests : IAsyncLifetime
         await (_alertmanager?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _receiver.DisposeAsync();
         _directory.Delete(recursive: true);
-    }
-
-    private static Task<string> RunHelmAsync(string command, string namespaceName, params string[] arguments) => RunningProcess.RunAsync(
-        KubernetesTools.Helm,
-        [
-            command, "etcd-probe-exporter", Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter"), "--namespace", namespaceName,
-            "--set=etcd.distribution=kubeadm", .. arguments,
-        ]);
-
-    /// <summary>Returns the route in the text, indented as an entry of the root's routes.</summary>
-    private static string FindRoute(string text)
-    {
-        var route = Regex.Match(text, @"(?m)^( *)- matchers: \['alertname.*\n(?:\1  .*\n)+");
-        route.Success.Should().BeTrue("the text must contain a route");
-        return Regex.Replace(route.Value, $"(?m)^{route.Groups[1]}(?=.)", "    ");
     }
 
     private static JsonObject CreateWorkloadWarning(string namespaceName) =>
@@ -94,12 +82,12 @@ public sealed class StackRoutingTests : IAsyncLifetime
         _receiver.GetFiring("pager").Select(alert => alert.Name).Should().BeEquivalentTo("EtcdDiskStalled", "EtcdQuorumLost");
     }
 
-    private async Task StartAsync(IReadOnlyList<JsonNode> objects, string route)
+    private async Task StartAsync(IReadOnlyList<JsonNode> objects, JsonNode routes)
     {
-        _rules = [.. GetSpec("PrometheusRule")["groups"]!.AsArray().SelectMany(group => group!["rules"]!.AsArray()).OfType<JsonNode>()];
-        var inhibition = objects.Single(o => (string?)o["kind"] == "AlertmanagerConfig");
+        _rules = [.. objects.GetAlerts()];
+        var inhibition = objects.Single(o => o["spec"]?["inhibitRules"] is not null);
         var namespaceName = (string?)inhibition["metadata"]!["namespace"] ?? "kube-system";
-        var inhibitRules = GetSpec("AlertmanagerConfig")["inhibitRules"]!.AsArray().Select(rule => $$"""
+        var inhibitRules = inhibition["spec"]!["inhibitRules"]!.AsArray().Select(rule => $$"""
             { source_matchers: {{ToMatchers(rule!["sourceMatch"]!)}}, target_matchers: {{ToMatchers(rule["targetMatch"]!)}},
                 equal: {{rule["equal"]!.ToJsonString()}} }
             """);
@@ -111,15 +99,13 @@ public sealed class StackRoutingTests : IAsyncLifetime
               group_wait: 30s
               group_interval: 5m
               repeat_interval: 12h
-              routes:
-            {{route}}
-                - { matchers: ['alertname = "Watchdog"'], receiver: 'null' }
+              routes: {{routes.ToJsonString()}}
             inhibit_rules: [{{string.Join(", ", inhibitRules)}}]
             receivers:
-              - name: 'null'
               - { name: default, webhook_configs: [{ url: '{{_receiver.Url}}/default' }] }
               - { name: pager, webhook_configs: [{ url: '{{_receiver.Url}}/pager' }] }
-            """.Replace(": 30s", ": 1s", StringComparison.Ordinal).Replace(": 10s", ": 1s", StringComparison.Ordinal));
+              - { name: tickets, webhook_configs: [{ url: '{{_receiver.Url}}/tickets' }] }
+            """.Replace("30s", "1s", StringComparison.Ordinal).Replace("10s", "1s", StringComparison.Ordinal));
         _alertmanager = RunningProcess.Start(
             Tools.Find("prometheus-alertmanager")!,
             [
@@ -132,8 +118,6 @@ public sealed class StackRoutingTests : IAsyncLifetime
                 : await PlainHttp.TryGetAsync($"{_api}", Deadline) is not null,
             Deadline,
             "Alertmanager responds");
-
-        JsonNode GetSpec(string kind) => objects.Single(o => (string?)o["kind"] == kind)["spec"]!;
 
         // The operator adds the namespace matcher to both sides (pkg/alertmanager/amcfg.go, namespaceEnforcer).
         string ToMatchers(JsonNode matches) => $"[namespace={namespaceName}"

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Harness;
 using EtcdProbeExporter.Harness.Processes;
 using EtcdProbeExporter.IntegrationTests.Support;
 
@@ -43,51 +44,55 @@ public sealed class ChartExampleTests
     }
 
     [ToolTheory("amtool")]
-    [InlineData("alertname=EtcdQuorumLost severity=critical", "pager")]
-    [InlineData("alertname=EtcdEndpointDown severity=warning", "tickets")]
+    [InlineData("alertname=EtcdQuorumLost severity=critical etcd_problem=outage", "pager")]
+    [InlineData("alertname=EtcdEndpointDown severity=warning etcd_problem=member", "tickets")]
     [InlineData("alertname=EtcdWalFsyncSlow severity=warning", "tickets")]
-    [InlineData("alertname=KubePodCrashLooping severity=warning", "null")]
-    [InlineData("alertname=KubeAPIDown severity=critical", "null")]
+    [InlineData("alertname=EtcdProbeWatchdog severity=none", "default")]
+    [InlineData("alertname=KubePodCrashLooping severity=warning", "default")]
+    [InlineData("alertname=KubeAPIDown severity=critical", "default")]
     public async Task Stack_values_route_only_etcd_alerts_by_their_severity(string labels, string receiver) =>
-        (await FindReceiverAsync(labels)).Should().Be(receiver);
+        (await ChartRoutes.FindReceiversAsync(StackRoutes, labels)).Should().Be(receiver);
+
+    [Fact]
+    public void Stack_values_start_with_the_documented_routes()
+    {
+        var documented = Yaml.ParseDocuments(Manual.ReadBlock("docs/alerting.md", "group_by")).Single().Items();
+
+        StackRoutes.Items().Take(2).Select(route => route.ToJsonString()).Should().Equal(documented.Select(route => route.ToJsonString()));
+    }
 
     [ToolFact("amtool")]
-    public async Task Documented_test_alert_reaches_the_pager()
-    {
-        var labels = Regex.Match(Page, @"amtool alert add ((?:\w+=\w+ )+)").Groups[1].Value.Trim();
-
-        (await FindReceiverAsync(labels)).Should().Be("pager");
-        labels.Should().NotContain("etcd_cluster=prod", "the test page must not share a group with a real incident");
-    }
-
-    [ToolTheory("amtool")]
-    [InlineData("alertname=EtcdQuorumLost severity=critical", "pager")]
-    [InlineData("alertname=KubeAPIDown severity=critical", "team")]
-    [InlineData("alertname=Watchdog", "null")]
-    public async Task Documented_values_for_an_existing_stack_add_the_page_and_keep_its_receiver(string labels, string receiver)
-    {
-        var values = Yaml.ParseDocuments(Regex.Match(Page, "(?s)```yaml\n(.*?)```").Groups[1].Value).Single();
-
-        (await FindReceiverAsync(labels, values)).Should().Be(receiver);
-    }
-
-    private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
-
-    private static async Task<string> FindReceiverAsync(string labels, JsonNode? values = null)
+    public async Task Stack_values_are_a_valid_Alertmanager_configuration()
     {
         // Helm merges the values into the stack's defaults, which set the root receiver.
-        var config = (values ?? StackValues)["alertmanager"]!["config"]!.DeepClone();
-        config["route"]!["receiver"] ??= "null";
+        var config = StackValues["alertmanager"]!["config"]!.DeepClone();
+        config["route"]!["receiver"] = "null";
         var file = Path.GetTempFileName();
         try
         {
             await File.WriteAllTextAsync(file, config.ToJsonString());
-            var output = await RunningProcess.RunAsync("amtool", ["config", "routes", "test", "--config.file", file, .. labels.Split(' ')]);
-            return output.Trim();
+            (await RunningProcess.RunAsync("amtool", ["check-config", file])).Should().Contain("SUCCESS");
         }
         finally
         {
             File.Delete(file);
         }
     }
+
+    [ToolFact(Requirements.Kubernetes, "amtool")]
+    public async Task Documented_test_page_reaches_the_pager_through_both_kinds_of_route()
+    {
+        var labels = Regex.Match(Page, @"(alertname=EtcdTestPage .*) \\").Groups[1].Value;
+        var namespaceName = Regex.Match(Page, @"helm install .* -n (\S+) .*kubeadm").Groups[1].Value;
+        var objects = Helm.TemplateValues(ExporterValues, $"--namespace={namespaceName}");
+
+        objects.SelectMany(ManifestSchema.Validate).Should().BeEmpty();
+        (await ChartRoutes.FindReceiversAsync(ChartRoutes.GetRoutes(objects), labels)).Should().Be("pages");
+        (await ChartRoutes.FindReceiversAsync(StackRoutes, labels)).Should().Be("pager");
+        labels.Should().NotContain("etcd_cluster=prod", "the test page must not share a group with a real incident");
+    }
+
+    private static JsonNode StackRoutes => StackValues["alertmanager"]!["config"]!["route"]!["routes"]!;
+
+    private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
 }

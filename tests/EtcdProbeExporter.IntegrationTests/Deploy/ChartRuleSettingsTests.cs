@@ -103,8 +103,15 @@ public sealed class ChartRuleSettingsTests
                 .BeTrue("the chart should contain {0}", dashboard.Path));
     }
 
-    /// <summary>Lists every field of every rule, so that a failure shows only the field that differs.</summary>
-    private static List<string> Describe(JsonNode manifest) => [.. Flatten(manifest["spec"], "").Order(StringComparer.Ordinal)];
+    /// <summary>
+    /// Lists every field of every rule, so that a failure shows only the field that differs. Only the chart sets a group's interval.
+    /// </summary>
+    private static List<string> Describe(JsonNode manifest) =>
+    [
+        .. Flatten(manifest["spec"], "")
+            .Where(field => !field.EndsWith("/interval: 15s", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal),
+    ];
 
     private static IEnumerable<string> Flatten(JsonNode? node, string path) => node switch
     {

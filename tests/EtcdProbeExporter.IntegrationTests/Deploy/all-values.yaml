@@ -47,6 +47,9 @@ serviceMonitor: &monitor
   relabelings: [{ targetLabel: env, replacement: prod }]
   metricRelabelings: [{ action: drop, sourceLabels: [__name__], regex: dotnet_.* }]
 scrapeConfig: *monitor
-prometheusRule: { namespace: default, watchdog: true, settings: { object_labels: a=b } }
-alertmanagerConfig: { namespace: default, additionalLabels: { a: b } }
+prometheusRule: { namespace: default, watchdog: true, interval: 30s, settings: { object_labels: a=b } }
+alertmanagerConfig:
+  namespace: default
+  additionalLabels: { a: b }
+  receivers: { pages: { pagerdutyConfigs: [{ routingKey: { name: receivers, key: pagerduty } }] } }
 dashboards: { namespace: default, additionalLabels: { a: b } }

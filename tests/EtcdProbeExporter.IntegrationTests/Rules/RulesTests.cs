@@ -52,6 +52,7 @@ public sealed class RulesTests
     [InlineData("pager", "alertname=EtcdWalFsyncSlow", "severity=critical", "instance=a:2379")]
     [InlineData("tickets", "alertname=EtcdWalFsyncSlow", "severity=warning", "instance=a:2379")]
     [InlineData("tickets", "alertname=EtcdStaleLeader", "severity=warning", "etcd_cluster=a")]
+    [InlineData("pager", "alertname=Something", "severity=critical")]
     [InlineData("watchdog", "alertname=EtcdProbeWatchdog", "severity=none")]
     [InlineData("nobody", "alertname=Something", "severity=info")]
     [Trait("Run", "quick")]

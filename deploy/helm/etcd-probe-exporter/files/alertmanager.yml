@@ -6,7 +6,6 @@ templates: [etcd.tmpl, /etc/prometheus/etcd/etcd.tmpl]
 
 route:
   receiver: tickets
-  # One ticket per alert name and cluster.
   group_by: [alertname, etcd_cluster, cluster]
   group_wait: 30s
   group_interval: 5m
@@ -21,26 +20,35 @@ route:
       repeat_interval: 1m
     - matchers: [severity = info]
       receiver: nobody
-    # One slow disk fires several of these warnings, so they share a ticket.
-    - matchers: [severity = warning, alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdHeartbeatsLate|EtcdFrequentLeaderChanges|EtcdClusterWritesTimedOut|EtcdWriteErrorBudgetBurn"]
-      group_by: [etcd_cluster, cluster]
     # PagerDuty opens one incident for each group, and does not ring again for an incident that someone has acknowledged. Each kind of
-    # problem therefore has its own group. This route keeps the alerts that match none of the three below, such as those for a hung member.
-    - matchers: [severity = critical]
+    # problem therefore has its own group, which the alerts name in their etcd_problem label.
+    - matchers: [alertname =~ "Etcd.+", severity = critical]
       receiver: pager
-      group_by: [etcd_cluster, cluster]
+      group_by: [etcd_problem, etcd_cluster, cluster]
       group_wait: 10s
       group_interval: 1m
       repeat_interval: 4h
       routes:
-        # Outages and damaged data.
-        - matchers: [alertname =~ "EtcdClusterWritesFailing|EtcdClusterReadsFailing|EtcdQuorumLost|EtcdNoLeader|EtcdWriteErrorBudgetBurn|EtcdAlarmNoSpace|EtcdClusterNotMonitored|EtcdSplitBrain|EtcdConsistencyViolation|EtcdDataRolledBack|EtcdAlarmCorrupt"]
-        # Slowness. These alerts keep firing until the disk has been calm for 30 minutes. Two Prometheus replicas can disagree on
+        # These alerts keep firing until the disk has been calm for 30 minutes. Two Prometheus replicas can disagree on
         # when that is, and the longer interval keeps them from resolving and reopening the page every minute.
-        - matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdWalFsyncStalled|EtcdBackendCommitSlow|EtcdWriteLatencyBudgetBurn"]
+        - matchers: [etcd_problem = slowness]
           group_interval: 5m
-        # Space or a certificate is about to run out.
-        - matchers: [alertname =~ "EtcdCertificateExpiring|EtcdDatabaseFillingUp|EtcdDiskSpaceLow"]
+        # Older or edited rules can lack the label. In one group, an acknowledged slow disk would hide an outage.
+        - matchers: [etcd_problem = ""]
+          group_by: [alertname, etcd_cluster, cluster]
+    # The warnings about a slow disk share a ticket, and so do those about a dead member.
+    - matchers: [alertname =~ "Etcd.+", severity = warning]
+      receiver: tickets
+      group_by: [etcd_problem, etcd_cluster, cluster]
+      routes:
+        - matchers: [etcd_problem = ""]
+          group_by: [alertname, etcd_cluster, cluster]
+    # Critical alerts from other sources page too. All remaining alerts open one ticket per alert name and cluster.
+    - matchers: [severity = critical]
+      receiver: pager
+      group_wait: 10s
+      group_interval: 1m
+      repeat_interval: 4h
 
 # These rules inhibit only redundant alerts. An alert about a cause never inhibits an alert about a symptom.
 # Alertmanager treats a label that is missing from both alerts as equal, so each rule requires its identifying label to be present.

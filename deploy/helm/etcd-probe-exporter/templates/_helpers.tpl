@@ -109,7 +109,7 @@ annotations: {{- toYaml . | nindent 2 }}
   {{- $_ := set $labels "release" . }}
 {{- end }}
 {{- $labels = mergeOverwrite $labels (default dict $values.additionalLabels) }}
-{{- include "exporter.metadata" (dict "root" $root "namespace" $values.namespace "labels" $labels "annotations" $values.annotations) }}
+{{- include "exporter.metadata" (dict "root" $root "name" $values.name "namespace" $values.namespace "labels" $labels "annotations" $values.annotations) }}
 {{- end }}
 
 {{- define "exporter.image" -}}

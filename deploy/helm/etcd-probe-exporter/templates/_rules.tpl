@@ -245,6 +245,7 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
   {{- $json = replace (printf "${%s}" .) (toJson $value | trimPrefix `"` | trimSuffix `"`) $json }}
 {{- end }}
 {{- $keepFiringFor := float64 $settings.numbers.keep_firing_for }}
+{{- $interval := dig "interval" "15s" .Values.prometheusRule }}
 {{- $groups := ($json | fromJson).groups }}
 {{- range $group := $groups }}
   {{- $rules := list }}
@@ -265,6 +266,7 @@ man's switch. The PrometheusRule is still in the release's namespace if this upg
     {{- end }}
   {{- end }}
   {{- $_ := set $group "rules" $rules }}
+  {{- with $interval }}{{ $_ := set $group "interval" . }}{{ end }}
 {{- end }}
 {{- toYaml $groups }}
 {{- end }}

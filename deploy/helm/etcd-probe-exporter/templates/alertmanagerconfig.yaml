@@ -1,9 +1,8 @@
 {{- if and (include "exporter.enabled" .) (include "exporter.hasInhibition" .) }}
 {{- $settings := include "exporter.ruleSettings" . | fromJson }}
-# Adds inhibition rules to Alertmanager and leaves routing to the site. kube-prometheus-stack selects every AlertmanagerConfig by default.
+# Adds inhibition rules to Alertmanager. kube-prometheus-stack selects every AlertmanagerConfig by default.
 # The operator restricts each rule to alerts whose namespace label is this object's namespace (pkg/alertmanager/amcfg.go,
-# namespaceEnforcer), so the PrometheusRule adds that label. A route here could not change how the site groups these alerts: it must use
-# a receiver from this object, and the operator sets continue: true on it. NOTES.txt prints the route that the site must add.
+# namespaceEnforcer), so the PrometheusRule adds that label.
 apiVersion: monitoring.coreos.com/v1alpha1
 kind: AlertmanagerConfig
 metadata: {{- include "exporter.operatorMetadata" (list . .Values.alertmanagerConfig) | nindent 2 }}

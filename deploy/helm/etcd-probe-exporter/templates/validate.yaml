@@ -62,7 +62,24 @@
     {{- end }}
   {{- end }}
 {{- end }}
-{{- $_ := include "exporter.ruleSettings" . }}
+{{- $settings := include "exporter.ruleSettings" . | fromJson }}
+
+{{- /* Receivers that would never get an alert. */}}
+{{- range $name, $_ := include "exporter.receivers" . | fromJson }}
+  {{- $value := print "alertmanagerConfig.receivers." $name }}
+  {{- $ownRoute := `Add the route to your Alertmanager instead, as "Your own route" in docs/alerting.md describes` }}
+  {{- if not $.Values.prometheusRule.enabled }}
+    {{- fail (printf "%s requires prometheusRule.enabled=true. Set the receiver in the release that installs the rules" $value) }}
+  {{- else if eq (toString $.Values.alertmanagerConfig.enabled) "false" }}
+    {{- fail (printf "%s requires alertmanagerConfig.enabled=true" $value) }}
+  {{- else if not (include "exporter.hasInhibition" $) }}
+    {{- fail (printf "%s requires the AlertmanagerConfig CRD, which the cluster lacks. %s" $value $ownRoute) }}
+  {{- else if include "exporter.usesUserWorkloadMonitoring" $ }}
+    {{- fail (printf "%s is not supported with OpenShift's user-workload monitoring. %s" $value $ownRoute) }}
+  {{- else if has "namespace" (nospace $settings.texts.cluster_labels | splitList ",") }}
+    {{- fail (printf "%s cannot be combined with namespace in cluster_labels, because it would get only one namespace's alerts. %s" $value $ownRoute) }}
+  {{- end }}
+{{- end }}
 
 {{- if include "exporter.hasPods" . }}
 {{- $catalog := .Files.Get "files/settings.json" | fromJson }}
