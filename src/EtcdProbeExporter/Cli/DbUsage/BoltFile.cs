@@ -10,8 +10,8 @@ namespace EtcdProbeExporter.Cli.DbUsage;
 internal sealed class BoltFile(Stream file, BoltMeta meta, CancellationToken cancellationToken)
 {
     public const int PageHeaderSize = 16;
+    public const int ElementSize = 16;
 
-    private const int ElementSize = 16;
     private const int BucketHeaderSize = 16;
     private const int BranchFlag = 1;
     private const int LeafFlag = 2;

@@ -5,9 +5,11 @@ namespace EtcdProbeExporter.Cli.DbUsage;
 
 /// <summary>What a database file contains.</summary>
 /// <param name="Keys">Every key with a retained revision, in key order.</param>
-/// <param name="FreeBytes">The size of the pages that belong to no bucket, which a defragmentation releases.</param>
-/// <param name="KeyBucketBytes">The size of the pages that hold the revisions, including their overhead.</param>
-internal sealed record DatabaseContents(BoltMeta Meta, long FileBytes, KeyUsage[] Keys, long FreeBytes, long KeyBucketBytes);
+/// <param name="FreeBytes">The size of the pages that belong to no bucket.</param>
+/// <param name="ReclaimableBytes">The space that a defragmentation frees, in those pages and in partly empty ones.</param>
+/// <param name="RevisionBytes">The space that the revisions need after a defragmentation, including their overhead.</param>
+internal sealed record DatabaseContents(
+    BoltMeta Meta, long FileBytes, KeyUsage[] Keys, long FreeBytes, long ReclaimableBytes, long RevisionBytes);
 
 /// <summary>Reads a database file once, and adds up the revisions of each key. Throws <see cref="InvalidDataException"/>.</summary>
 internal sealed class DatabaseScanner(string path)
@@ -56,8 +58,10 @@ internal sealed class DatabaseScanner(string path)
         }
 
         var visitedBefore = bolt.VisitedBytes;
-        var keys = ReadKeys(bolt, buckets[keyBucket].Header);
+        var defragmented = new DefragmentedSize(meta.PageSize);
+        var keys = ReadKeys(bolt, buckets[keyBucket].Header, defragmented);
         var keyBucketBytes = bolt.VisitedBytes - visitedBefore;
+        var revisionBytes = Math.Min(defragmented.Bytes, keyBucketBytes);
 
         // etcd need not store its list of free pages, so they are counted as those that no bucket uses.
         buckets.RemoveAt(keyBucket);
@@ -67,10 +71,12 @@ internal sealed class DatabaseScanner(string path)
         }
 
         KeySorter.Sort(keys);
-        return new DatabaseContents(meta, _fileBytes, keys, meta.DatabaseBytes - bolt.VisitedBytes, keyBucketBytes);
+        var freeBytes = meta.DatabaseBytes - bolt.VisitedBytes;
+        var reclaimableBytes = freeBytes + (keyBucketBytes - revisionBytes);
+        return new DatabaseContents(meta, _fileBytes, keys, freeBytes, reclaimableBytes, revisionBytes);
     }
 
-    private static KeyUsage[] ReadKeys(BoltFile bolt, byte[] bucketHeader)
+    private static KeyUsage[] ReadKeys(BoltFile bolt, byte[] bucketHeader, DefragmentedSize defragmented)
     {
         var keys = new HashSet<KeyUsage>(new KeyUsage.KeyComparer());
         var lookup = keys.GetAlternateLookup<ReadOnlySpan<byte>>();
@@ -86,6 +92,15 @@ internal sealed class DatabaseScanner(string path)
             }
 
             revision[..previous.Length].CopyTo(previous);
+            defragmented.Add(revision.Length + message.Length);
+
+            // A restore with --bump-revision stores an empty record, which belongs to no key and is never compacted away (etcd
+            // etcdutl/snapshot/v3_snapshot.go, unsafeBumpBucketsRevision).
+            if (message.IsEmpty)
+            {
+                return;
+            }
+
             if (!lookup.TryGetValue(stored.Key, out var usage))
             {
                 usage = new KeyUsage(stored.Key.ToArray());

@@ -22,7 +22,7 @@ internal sealed class DbUsageCommand() : CliCommand("db-usage", Prefix, Output)
         Usage: etcd-probe-exporter db-usage FILE [--prefix PREFIX] [-o json]
 
         Shows what fills an etcd database: its live data and history, the largest
-        prefixes and keys, and the remedy that fits. FILE is a snapshot, or a copy of
+        prefixes and keys, and what would free space. FILE is a snapshot, or a copy of
         a member's file member/snap/db. The command never contacts etcd, writes a file
         or prints a value.
 

@@ -1,8 +1,10 @@
+using static EtcdProbeExporter.Diagnostics.Model.DisplayFormat;
+
 namespace EtcdProbeExporter.Cli.DbUsage;
 
-/// <summary>The remedy that fits what fills a database.</summary>
+/// <summary>Says what would free space in a database. A file does not reveal the quota, so the text never assumes a problem.</summary>
 /// <param name="Cause">The value of the JSON field <c>cause</c>.</param>
-internal sealed record SpaceRemedy(string Cause, string Sentence)
+internal sealed record SpaceRemedy(string Cause, string Text)
 {
     /// <summary>The approximate bytes that a revision needs besides its key and value. They dominate if values are tiny.</summary>
     private const int RevisionOverhead = 50;
@@ -10,77 +12,69 @@ internal sealed record SpaceRemedy(string Cause, string Sentence)
     /// <summary>The share of the database from which history counts as the cause, even next to more live data.</summary>
     private const double MinHistoryShare = 0.2;
 
-    /// <summary>
-    /// This remedy names no key. A version counts the puts of a key's whole life, so an old leader election lease would take the blame.
-    /// </summary>
-    private static readonly SpaceRemedy FreePages = new(
-        "free_pages",
-        "Most of the space that can be freed is free pages: stop or slow the writer that filled them if it is still busy, "
-            + "then defragment.");
+    /// <summary>Stopping a client is an outage for someone, and is needless if the database took months to fill.</summary>
+    private const string WriterAdvice =
+        "If the database filled up within hours, or fills up again after a repair, slow or stop the writer.";
 
-    /// <summary>Chooses a remedy for the whole database. It advises deleting data only if there is little history.</summary>
+    /// <summary>Chooses a remedy for the whole database. Live data is the cause only if there is little history.</summary>
     public static SpaceRemedy Choose(DatabaseContents contents, UsageRanking ranking)
     {
-        var all = ranking.Scope;
-        double liveWeight = all.LiveBytes + ((long)all.LiveKeys * RevisionOverhead);
-        double totalWeight = all.Bytes + (all.Writes * RevisionOverhead);
-        var liveSpace = contents.KeyBucketBytes * liveWeight / Math.Max(totalWeight, 1);
-        var historySpace = contents.KeyBucketBytes - liveSpace;
-        var otherSpace = contents.Meta.DatabaseBytes - contents.KeyBucketBytes - contents.FreeBytes;
-        var half = contents.Meta.DatabaseBytes / 2;
+        var size = contents.Meta.DatabaseBytes;
 
         // No quota is this small, and the shares of a few pages mean nothing.
-        if (contents.Meta.DatabaseBytes < 100_000)
+        if (size < 100_000)
         {
             return new SpaceRemedy("none", "The database is nearly empty, so there is no space to free.");
         }
 
-        // A cluster's ordinary data can take most of the quota, and a busy writer's history the rest. Growing live data leaves free pages
-        // behind too, so those count only as far as compacted history explains them.
+        var liveSpace = (long)(contents.RevisionBytes * GetLiveShare(ranking.Scope));
+        var historySpace = contents.RevisionBytes - liveSpace;
+        var metadataSpace = size - contents.RevisionBytes - contents.ReclaimableBytes;
+        var gain = $"Compacting and then defragmenting would free about {FormatBytes(historySpace + contents.ReclaimableBytes)}.";
+        if (metadataSpace > size / 2)
+        {
+            var metadata = "Most of the space is etcd's own records, likely leases. Defragmenting would free it after they have expired.";
+            return new SpaceRemedy("metadata", $"{metadata} {WriterAdvice}");
+        }
+
+        var isMostlyLive = liveSpace > size / 2;
         var liveLocation = Locate(ranking, prefix => prefix.LiveBytes, key => key.LiveBytes);
-        var compactedSpace = Math.Min(contents.FreeBytes, ranking.RewrittenKeys.Sum(key => key.CompactedBytes));
-        var hasMuchHistory = historySpace + compactedSpace >= MinHistoryShare * contents.Meta.DatabaseBytes;
-        if (liveSpace > half && !hasMuchHistory)
+        var rest = isMostlyLive ? $" The rest is live data and its overhead{liveLocation}, which only deleting keys would free." : "";
+
+        // A cluster's ordinary data can take most of the quota, and a busy writer's history the rest.
+        if (isMostlyLive && historySpace < MinHistoryShare * size)
         {
-            return new SpaceRemedy(
-                "live_data",
-                $"Live data takes most of the space{liveLocation}: stop its writer "
-                    + "and delete what is not needed (on Kubernetes, with kubectl), then compact and defragment, or raise the quota.");
+            return new SpaceRemedy("live_data", $"{gain}{rest} {WriterAdvice}");
         }
 
-        if (otherSpace > half)
-        {
-            return new SpaceRemedy(
-                "metadata",
-                "etcd's own records, likely leases, take most of the space: stop the client that creates them, "
-                    + "and defragment after they have expired.");
-        }
-
-        var remedy = contents.FreeBytes > historySpace ? FreePages : ForHistory(ranking);
-        if (liveSpace <= half)
-        {
-            return remedy;
-        }
-
-        var liveShare = liveSpace / contents.Meta.DatabaseBytes;
-        return remedy with { Sentence = $"{remedy.Sentence} Another {liveShare:0%} is live data{liveLocation}." };
+        var (cause, description) = contents.ReclaimableBytes > historySpace ? DescribeFreeSpace(contents) : DescribeHistory(ranking);
+        return new SpaceRemedy(cause, $"{gain} {description}{rest} {WriterAdvice}");
     }
 
-    private static SpaceRemedy ForHistory(UsageRanking ranking)
+    private static double GetLiveShare(PrefixUsage all)
     {
+        double liveWeight = all.LiveBytes + ((long)all.LiveKeys * RevisionOverhead);
+        double totalWeight = all.Bytes + (all.Writes * RevisionOverhead);
+        return liveWeight / Math.Max(totalWeight, 1);
+    }
+
+    /// <summary>
+    /// This text names no key. A version counts the puts of a key's whole life, so an old leader election lease would take the blame.
+    /// </summary>
+    private static (string Cause, string Description) DescribeFreeSpace(DatabaseContents contents) =>
+        ("free_pages", $"Defragmenting alone would free {FormatBytes(contents.ReclaimableBytes)} in free and partly empty pages.");
+
+    private static (string Cause, string Description) DescribeHistory(UsageRanking ranking)
+    {
+        const string AutoCompaction = "Unless an API server compacts this cluster, auto-compaction would limit the history.";
         if (ranking.Scope.DeletedBytes > ranking.Scope.HistoryBytes / 2)
         {
-            var location = Locate(ranking, prefix => prefix.DeletedBytes, key => key.Exists ? 0 : key.HistoryBytes);
-            return new SpaceRemedy(
-                "deleted_keys",
-                $"Most of the space that can be freed is the history of deleted keys{location}: stop or slow the writer that creates "
-                    + "and deletes them, then compact and defragment.");
+            var deletedLocation = Locate(ranking, prefix => prefix.DeletedBytes, key => key.Exists ? 0 : key.HistoryBytes);
+            return ("deleted_keys", $"Most of that is the history of deleted keys{deletedLocation}. {AutoCompaction}");
         }
 
-        return new SpaceRemedy(
-            "history",
-            $"Most of the space that can be freed is history{Locate(ranking, prefix => prefix.HistoryBytes, key => key.HistoryBytes)}: "
-                + "stop or slow the writer, then compact and defragment.");
+        var location = Locate(ranking, prefix => prefix.HistoryBytes, key => key.HistoryBytes);
+        return ("history", $"Most of that is history{location}. {AutoCompaction}");
     }
 
     /// <summary>Names the key, or else the longest prefix, that has more than half of some kind of bytes.</summary>

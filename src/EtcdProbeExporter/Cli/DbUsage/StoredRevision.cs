@@ -32,6 +32,7 @@ internal ref struct StoredRevision
         }
 
         var result = new StoredRevision { IsTombstone = isTombstone };
+        var hasFields = !message.IsEmpty;
         while (!message.IsEmpty)
         {
             var tag = ReadVarint(ref message);
@@ -58,7 +59,7 @@ internal ref struct StoredRevision
             message = message[length..];
         }
 
-        return result.Key.IsEmpty ? throw InvalidMessage() : result;
+        return hasFields && result.Key.IsEmpty ? throw InvalidMessage() : result;
     }
 
     private static ulong ReadVarint(scoped ref ReadOnlySpan<byte> message)

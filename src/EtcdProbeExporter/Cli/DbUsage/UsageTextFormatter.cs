@@ -26,7 +26,7 @@ internal static class UsageTextFormatter
         WriteKeys(text, "OFTEN REWRITTEN KEYS", [.. rewrittenKeys]);
 
         var subject = ranking.Scope.Prefix.IsEmpty ? "" : "Whole file: ";
-        return text.Append('\n').Append(TextWrapper.Wrap(subject + remedy.Sentence, 0, "", width)).ToString();
+        return text.Append('\n').Append(TextWrapper.Wrap(subject + remedy.Text, 0, "", width)).ToString();
     }
 
     private static void WriteSizes(StringBuilder text, DatabaseContents contents, PrefixUsage all)
@@ -35,7 +35,8 @@ internal static class UsageTextFormatter
         WriteSize("file", contents.FileBytes, "");
         WriteSize("live data", all.LiveBytes, $"keys: {all.LiveKeys}");
         WriteSize("history", all.HistoryBytes, $"old revisions: {all.Writes - all.LiveKeys}, deleted keys: {all.DeletedKeys}");
-        WriteSize("the rest", contents.Meta.DatabaseBytes - all.Bytes, $"overhead, and {FormatBytes(contents.FreeBytes)} of free pages");
+        var reclaimable = FormatBytes(contents.ReclaimableBytes);
+        WriteSize("the rest", contents.Meta.DatabaseBytes - all.Bytes, $"overhead, and {reclaimable} in free and partly empty pages");
         if (unusedTail >= contents.Meta.PageSize)
         {
             WriteSize("unused", unusedTail, "preallocated; does not count toward the quota");

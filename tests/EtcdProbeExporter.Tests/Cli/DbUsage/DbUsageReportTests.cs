@@ -19,7 +19,8 @@ public sealed class DbUsageReportTests
 
         run.Output.Should().MatchRegex(@"LARGEST PREFIXES\n.* /registry/\n +3 +60 kB +1\.7 MB +90  /registry/configmaps/noisy/\n")
             .And.MatchRegex(@"LARGEST KEYS\n +30 +20 kB +581 kB +30  /registry/configmaps/noisy/c0\n")
-            .And.EndWith("history, mainly under /registry/configmaps/noisy/: stop or slow the writer, then compact and defragment.\n")
+            .And.Contain("Most of that is history, mainly under /registry/configmaps/noisy/. ")
+            .And.EndWith("slow or stop the writer.\n")
             .And.NotContain("VV", "values are never printed");
         run.Output.Split('\n').Should().HaveCountLessThan(25);
     }
@@ -40,18 +41,46 @@ public sealed class DbUsageReportTests
 
         var run = await TestDatabase.RunAsync(database.Build());
 
-        run.Output.Should().Contain("history, mainly in the key /registry/configmaps/noisy/c: stop or slow the writer")
-            .And.MatchRegex(@"Another 6\d% is live data, mainly under /registry/secrets/\.\n$").And.NotContain("delete what");
+        run.Output.Should().Contain("Most of that is history, mainly in the key /registry/configmaps/noisy/c. ")
+            .And.Contain("The rest is live data and its overhead, mainly under /registry/secrets/, ");
     }
 
     [Theory]
-    [InlineData(1, "Live data takes most of the space, mainly under /registry/secrets/")]
-    [InlineData(2000, "Most of the space that can be freed is free pages")]
-    public async Task Free_pages_next_to_more_live_data_are_the_cause_only_if_a_rewritten_key_explains_them(int version, string remedy)
+    [InlineData(1)]
+    [InlineData(15_768_000)] // The lease has been renewed every 2s for a year.
+    public async Task Age_of_a_lease_does_not_change_the_cause(int version)
     {
-        var database = CreateWithSecrets(freePages: 40).Put("/registry/configmaps/noisy/c", 1000, version);
+        var database = CreateWithSecrets(freePages: 40).Put("/registry/leases/kube-system/kube-scheduler", 500, version);
 
-        (await TestDatabase.RunAsync(database.Build())).Output.Should().Contain(remedy);
+        var json = JsonNode.Parse((await TestDatabase.RunAsync(database.Build(), "-o", "json")).Output)!;
+
+        ((string?)json["cause"]).Should().Be("live_data");
+        ((string?)json["remedy"]).Should().Contain("would free about 164 kB").And.Contain("mainly under /registry/secrets/");
+    }
+
+    [Fact]
+    public async Task Cluster_that_was_never_compacted_hears_of_compaction_first_and_of_its_writer_only_with_a_condition()
+    {
+        var database = new TestDatabase();
+        for (var version = 1; version <= 2000; version++)
+        {
+            database.Put("/service/postgres/members/db1", 250, version);
+        }
+
+        var remedy = (await TestDatabase.RunAsync(database.Build())).Output.Split("\n\n")[^1];
+
+        remedy.Should().StartWith("Compacting and then defragmenting would free ")
+            .And.ContainAll("/service/postgres/members/db1", "auto-compaction")
+            .And.EndWith(" If the database filled up within hours, or fills up again after a repair, slow or stop the writer.\n");
+        remedy.Split(" If ")[0].Should().NotContain("stop");
+    }
+
+    [Fact]
+    public async Task Healthy_database_is_not_told_to_act()
+    {
+        var remedy = (await TestDatabase.RunAsync(CreateWithSecrets(freePages: 2).Build())).Output.Split("\n\n")[^1];
+
+        remedy.TrimEnd().Split(". ").Should().OnlyContain(sentence => sentence.Contains(" would ") || sentence.StartsWith("If "));
     }
 
     [Fact]
@@ -62,7 +91,7 @@ public sealed class DbUsageReportTests
         var run = await TestDatabase.RunAsync(database.Build());
 
         run.Output.Should().MatchRegex(@"OFTEN REWRITTEN KEYS\n +2000 .* /registry/configmaps/noisy/c\n")
-            .And.EndWith("if it is still busy, then defragment.\n");
+            .And.Contain("Defragmenting alone would free 2.0 MB");
     }
 
     [Fact]
@@ -73,7 +102,7 @@ public sealed class DbUsageReportTests
 
         var remedy = (await TestDatabase.RunAsync(database.Build())).Output.Split("\n\n")[^1];
 
-        remedy.Should().Contain("free pages").And.NotContain("kube-scheduler");
+        remedy.Should().Contain("free and partly empty pages").And.NotContain("kube-scheduler");
     }
 
     [Fact]
@@ -87,7 +116,7 @@ public sealed class DbUsageReportTests
 
         var run = await TestDatabase.RunAsync(database.Build());
 
-        run.Output.Should().Contain("Live data takes most of the space, mainly under /t/:").And.Contain("(on Kubernetes, with kubectl)");
+        run.Output.Should().Contain("The rest is live data and its overhead, mainly under /t/, ");
     }
 
     [Theory]
@@ -105,7 +134,7 @@ public sealed class DbUsageReportTests
             database.Put(key, 5000).Delete(key);
         }
 
-        (await TestDatabase.RunAsync(database.Build())).Output.Should().Contain($"history of deleted keys, mainly under {prefix}: stop");
+        (await TestDatabase.RunAsync(database.Build())).Output.Should().Contain($"history of deleted keys, mainly under {prefix}. ");
     }
 
     [Fact]
