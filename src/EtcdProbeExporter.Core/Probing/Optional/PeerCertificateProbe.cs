@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Scheduling;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 
@@ -50,7 +51,7 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
         if (await FetchCertificateAsync(address, endpoint.Cluster, cancellationToken) is not { } certificate)
         {
             // The expiry of the known certificate still applies.
-            return _latest?.Certificate is { } known ? GetNextCheckDelay(known).AtMost(RetryInterval) : MinInterval;
+            return _latest?.Certificate is { } known ? GetNextCheckDelay(known, endpoint.Cluster).AtMost(RetryInterval) : MinInterval;
         }
 
         // etcd reuses its generated certificates after they expire and never verifies them, so their dates are irrelevant (etcd
@@ -62,23 +63,34 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
         }
 
         _latest = new PeerCertificateResult(certificate);
-        return GetNextCheckDelay(certificate);
+        return GetNextCheckDelay(certificate, endpoint.Cluster);
     }
 
     /// <summary>
-    /// Returns the delay until the next check. A certificate that is valid for only an hour is renewed within minutes, and its replacement
-    /// must be seen before the old expiry triggers an alert. An expired certificate is checked at the probe interval, because an operator
-    /// is waiting to see the renewal.
+    /// Returns the delay until the next check. A certificate that is close enough to page is checked every minute, so that its renewal
+    /// prevents or ends the page. An expired certificate is checked at the probe interval, because an operator is waiting to see the
+    /// renewal.
     /// </summary>
-    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry, TimeSpan probeInterval)
+    internal static TimeSpan GetNextCheckDelay(CertificateValidity certificate, ClusterContext cluster)
     {
-        var usualDelay = (timeToExpiry / 10).AtLeast(MinInterval).AtMost(MaxInterval);
-        var expiredDelay = probeInterval.AtLeast(MinExpiredInterval);
+        var timeToExpiry = certificate.ChainNotAfter - cluster.Time.GetUtcNow();
+        var timeToPage = timeToExpiry - GetPagingPeriod(certificate, cluster.Configuration.Rules.CertificatePage);
+        var usualDelay = (timeToExpiry / 10).AtMost(timeToPage).AtLeast(MinInterval).AtMost(MaxInterval);
+        var expiredDelay = cluster.Probe.Interval.AtLeast(MinExpiredInterval);
         return usualDelay.AtMost(timeToExpiry.AtLeast(expiredDelay));
     }
 
-    private TimeSpan GetNextCheckDelay(CertificateValidity certificate) =>
-        GetNextCheckDelay(certificate.ChainNotAfter - endpoint.Cluster.Time.GetUtcNow(), endpoint.Cluster.Probe.Interval);
+    /// <summary>Returns how long before the expiry EtcdCertificateExpiring pages. The lifetime of a CA is not known.</summary>
+    private static TimeSpan GetPagingPeriod(CertificateValidity certificate, CertificatePageThreshold threshold)
+    {
+        if (certificate.ChainNotAfter < certificate.NotAfter)
+        {
+            return threshold.Remaining;
+        }
+
+        var lifetime = certificate.NotAfter - certificate.NotBefore;
+        return threshold.Remaining.AtMost(lifetime * threshold.LifetimeShare);
+    }
 
     public static TimeSpan GetHandshakeTimeout(ClusterContext cluster) => cluster.Probe.Timeout.AtMost(MaxHandshakeTimeout);
 

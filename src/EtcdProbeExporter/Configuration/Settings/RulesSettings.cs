@@ -32,7 +32,14 @@ internal static class RulesSettings
 
         // A short election timeout scales the critical thresholds down to the warning thresholds, which is not an error in the file.
         var electionTimeout = cluster.Probe.ElectionTimeout.AtLeast(ProbeConfiguration.DefaultElectionTimeout);
-        RuleValuesLoader.Load([], cluster.Rules.Profile, (path.Path, text), files.Errors, electionTimeout);
-        return cluster with { Rules = cluster.Rules with { ValuesText = text } };
+        var ruleValues = RuleValuesLoader.Load([], cluster.Rules.Profile, (path.Path, text), files.Errors, electionTimeout);
+        return cluster with { Rules = cluster.Rules with { ValuesText = text, CertificatePage = GetCertificatePage(ruleValues) } };
+    }
+
+    private static CertificatePageThreshold GetCertificatePage(RuleValues values)
+    {
+        var thresholds = values.GetThresholds();
+        var remaining = TimeSpan.FromSeconds(thresholds["EtcdCertificateExpiring.page"]);
+        return new CertificatePageThreshold(remaining, thresholds["EtcdCertificateExpiring.page_share"]);
     }
 }

@@ -49,6 +49,16 @@ public sealed class RulesSettingsTests
     }
 
     [Fact]
+    public void Peer_certificate_check_gets_the_threshold_of_the_values_file()
+    {
+        var flags = new Flags { { "--rules.values", "/site.yml" } };
+
+        var cluster = new ConfigurationLoader(flags, _ => null, _ => "EtcdCertificateExpiring.page: 7d").Load().SingleCluster();
+
+        cluster.Rules.CertificatePage.Should().Be(new CertificatePageThreshold(TimeSpan.FromDays(7), LifetimeShare: 0.1));
+    }
+
+    [Fact]
     public void Reload_detects_a_change_in_the_values_file()
     {
         var values = "EtcdWalFsyncSlow.page: 1s";
