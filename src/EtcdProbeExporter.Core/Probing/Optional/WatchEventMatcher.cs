@@ -36,6 +36,7 @@ internal sealed class WatchEventMatcher(EndpointContext endpoint)
     private WatchResumePoint? _resumePoint;
     private bool _canExcusePuts = true;
     private long _firstRevision; // The current stream has excused the puts before this revision.
+    private Instant _idleSince; // The later of the start of the current stream and the last announced put.
     private ProbeResult? _streamFailure = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
 
     public OperationSnapshot GetSnapshot() => _state.GetSnapshot();
@@ -46,6 +47,7 @@ internal sealed class WatchEventMatcher(EndpointContext endpoint)
         Instant? arrivedAt;
         lock (_lock)
         {
+            _idleSince = _time.Now();
             if (revision < _firstRevision)
             {
                 return;
@@ -117,11 +119,27 @@ internal sealed class WatchEventMatcher(EndpointContext endpoint)
         }
     }
 
+    /// <summary>Starts over, and returns true, if the current stream has had no put to deliver for the given time.</summary>
+    public bool StartOverIfIdle(TimeSpan limit)
+    {
+        lock (_lock)
+        {
+            if (_time.Now() - _idleSince < limit)
+            {
+                return false;
+            }
+
+            StartOver();
+            return true;
+        }
+    }
+
     /// <summary>Resets the state of the previous stream, and returns the revision at which the next one starts.</summary>
     public long BeginStream()
     {
         lock (_lock)
         {
+            _idleSince = _time.Now();
             _firstRevision = 0;
             if (_resumePoint is { } point && point.IsRecent(_time))
             {

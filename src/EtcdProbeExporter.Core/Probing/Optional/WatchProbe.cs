@@ -23,6 +23,9 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     /// <summary>How often an open stream is checked with <see cref="MayBeBehind"/>.</summary>
     private static readonly TimeSpan LagCheckInterval = TimeSpan.FromSeconds(10);
 
+    /// <summary>How long a stream stays open after a put was due, if none comes.</summary>
+    private static readonly TimeSpan MaxIdleTime = TimeSpan.FromMinutes(1);
+
     private readonly ProbeConfiguration _options = endpoint.Cluster.Probe;
     private readonly TimeProvider _time = endpoint.Cluster.Time;
     private readonly ErrorBoundary _errorBoundary = endpoint.CreateErrorBoundary(ExporterComponent.Watch, "watch");
@@ -71,7 +74,8 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
     /// <summary>
     /// Keeps no stream open on a member that may be far behind. If it catches up from a snapshot, it reads all history that its open
-    /// watches have missed (etcd server/storage/mvcc/watchable_store.go, Restore).
+    /// watches have missed (etcd server/storage/mvcc/watchable_store.go, Restore). That history begins at a watch's last event, so a
+    /// stream is also replaced while the puts are paused.
     /// </summary>
     private async Task ReadUnlessBehindAsync(EtcdClient client, CancellationToken cancellationToken)
     {
@@ -82,7 +86,8 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
         using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var reading = OpenAndReadAsync(client, closing.Token);
-        while (!reading.IsCompleted && !MayBeBehind())
+        var idleLimit = _options.Interval + _options.Timeout + MaxIdleTime;
+        while (!reading.IsCompleted && !MayBeBehind() && !_events.StartOverIfIdle(idleLimit))
         {
             await reading.WaitAsync(LagCheckInterval, _time, CancellationToken.None)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

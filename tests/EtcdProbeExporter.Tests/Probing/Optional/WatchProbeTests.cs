@@ -24,6 +24,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     private readonly List<ProbeResult> _results = [];
     private RecordingServer _peer = null!;
     private WatchProbe _probe = null!;
+    private Task _firstStream = null!;
 
     public async Task InitializeAsync()
     {
@@ -33,7 +34,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         _probe = new WatchProbe(TestDependencies.CreateEndpointContext(
             TestDependencies.CreateClusterContext(configuration, _time),
             observer: new DelegateObserver(e => _results.Add(((ProbeEvent.Finished)e).Result))));
-        _ = _probe.WatchAsync(_peer.Client, _stop.Token);
+        _firstStream = _probe.WatchAsync(_peer.Client, _stop.Token);
     }
 
     [Theory]
@@ -69,6 +70,48 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         GetSnapshot().Last.Should().BeNull();
         await Condition.EventuallyAsync(() => _peer.Requests.Count == 2, "the watch has been reopened");
         WatchRequest.Parser.ParseFrom(_peer.Requests[1].Message).CreateRequest.StartRevision.Should().Be(0);
+    }
+
+    [Fact]
+    public async Task Stream_without_puts_is_closed_and_the_put_that_it_misses_does_not_fail()
+    {
+        SendResponse(created: true, revision: 40);
+        await DeliverAsync(41);
+
+        await Condition.EventuallyAsync(
+            () =>
+            {
+                _time.Advance(TimeSpan.FromSeconds(10));
+                return _firstStream.IsCompleted;
+            },
+            "the stream is closed");
+
+        var nextResponses = Channel.CreateUnbounded<IMessage>();
+        _peer.Handlers["Watch"] = _ => nextResponses.Reader.ReadAllAsync();
+        Expect(900);
+        _time.Advance(TimeSpan.FromSeconds(1));
+        _ = _probe.WatchAsync(_peer.Client, _stop.Token);
+        await nextResponses.Writer.WriteAsync(new WatchResponse { Created = true, Header = new ResponseHeader { Revision = 900 } });
+        await Condition.EventuallyAsync(() => GetInFlightSeconds() == 0, "the put is excused");
+
+        WatchRequest.Parser.ParseFrom(_peer.Requests[1].Message).CreateRequest.StartRevision.Should().Be(0);
+    }
+
+    [Fact]
+    public async Task Stalled_stream_stays_open_and_fails_every_put()
+    {
+        SendResponse(created: true, revision: 40);
+        await DeliverAsync(41);
+
+        for (var revision = 42; revision < 62; revision++)
+        {
+            Expect(revision);
+            _time.Advance(TimeSpan.FromSeconds(10));
+            _probe.OnClusterPutDeadline(revision);
+        }
+
+        _results.Count(result => !result.Succeeded).Should().Be(20);
+        await DeliverAsync(62);
     }
 
     [Fact]
@@ -179,6 +222,14 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     private double GetInFlightSeconds() => GetSnapshot().InFlightDuration.TotalSeconds;
 
     private void Expect(long revision) => _probe.OnClusterPut(revision, _time.Now());
+
+    private Task DeliverAsync(long revision)
+    {
+        var earlierResults = _results.Count;
+        Expect(revision);
+        SendResponse(created: false, revision, @event: revision);
+        return Condition.EventuallyAsync(() => _results.Count > earlierResults, $"event {revision} has been read");
+    }
 
     private void SendResponse(bool created, long revision, long? @event = null)
     {
