@@ -18,7 +18,8 @@ internal sealed record DiskRelief(MemberWindow? Successor, IReadOnlyList<MemberW
     private const double ClearFactor = 4;
 
     /// <param name="slowEndpoints">The members that the finding names as slow. No other member loses work.</param>
-    public static DiskRelief Find(IReadOnlyList<string> slowEndpoints, ClusterWindow window)
+    /// <param name="slowestEndpoints">The slowest of those members. They gain no work.</param>
+    public static DiskRelief Find(IReadOnlyList<string> slowEndpoints, IReadOnlyList<string> slowestEndpoints, ClusterWindow window)
     {
         if (window.Leader is not { } leader || window.State.Probes.IsWritable == false)
         {
@@ -28,7 +29,7 @@ internal sealed record DiskRelief(MemberWindow? Successor, IReadOnlyList<MemberW
         var estimate = new WriteEstimate(window);
         var members = window.Members.OrderBy(member => member.Name, StringComparer.Ordinal).ToList();
         var slow = members.FindAll(member => slowEndpoints.Contains(member.Label) && !MayBeBusy(member, estimate));
-        var available = members.FindAll(member => CanTakeWork(member, estimate, window));
+        var available = members.FindAll(member => !slowestEndpoints.Contains(member.Label) && CanTakeWork(member, estimate, window));
         var successor = slow.Contains(leader) ? SelectSuccessor(leader, available, estimate, window) : null;
 
         var times = members.ToDictionary(member => member, member => estimate.GetClientTime(member, successor ?? leader));

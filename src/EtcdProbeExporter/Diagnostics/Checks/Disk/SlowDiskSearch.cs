@@ -16,7 +16,7 @@ namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 internal static class SlowDiskSearch
 {
     /// <summary>Disks whose latencies differ by no more than this factor are reported as slow together.</summary>
-    public const double SimilarFactor = 3;
+    private const double SimilarFactor = 3;
 
     public static readonly Cause SlowFsyncs =
         new("slow_disk", AlertCatalog.WalFsyncSlowTicket, RemediationAction.ReduceLoad, RemediationTarget.Disk)
@@ -80,7 +80,7 @@ internal static class SlowDiskSearch
             select new DegradationEvidence(described, 2 * GetLongest(suspect))
             {
                 ShowsImpact = true,
-                Step = SlowDiskStep.Create(suspect, stalling, window),
+                Step = SlowDiskStep.Create(suspect, SelectSlowest(fsync, stalling), window),
             };
 
         static TimeSpan GetLongest(MemberWindow member) => member.Metrics.WalFsync!.LongestAtLeast;
@@ -98,7 +98,7 @@ internal static class SlowDiskSearch
             $"{member.Name} keeps exiting after its disk stalls",
             $"{restarts.ExitsAfterStalls} of {restarts.Exits} exits followed a WAL fsync of over {FormatDuration(RestartHistory.MinStall)}")
         let described = finding with { Headline = DescribeSlowDisks(window.Thresholds.WalFsync, [member], isEverywhere: false) }
-        select new DegradationEvidence(described, RestartHistory.MinStall) { Step = new SlowDiskStep() };
+        select new DegradationEvidence(described, RestartHistory.MinStall) { Step = new SlowDiskStep([member.Label]) };
 
     /// <summary>Reports the remaining slow commits without a cause.</summary>
     public static IEnumerable<DegradationEvidence> FindSlowBackend(ClusterWindow window) =>
@@ -152,7 +152,7 @@ internal static class SlowDiskSearch
                 CanDelayHeartbeats = DiskEvidence.HasCriticalFsyncs(window),
                 ShowsImpact = window.Delay is not null && operation.EvaluateRecent(suspect.Metrics) == Severity.Critical,
                 CoveredAlerts = [SlowCommits.Alert],
-                Step = cause.IsDegradation ? SlowDiskStep.Create(suspect, slow, window) : null,
+                Step = cause.IsDegradation ? SlowDiskStep.Create(suspect, SelectSlowest(operation, slow), window) : null,
             };
         }
     }
@@ -217,12 +217,20 @@ internal static class SlowDiskSearch
     private static bool IsEverywhere(List<MemberWindow> members, ClusterWindow window) =>
         members.Count > 1 && members.Count == window.State.View.MemberList?.Count;
 
-    /// <summary>Names the slowest member only if it stands out by more than one histogram bucket, so that the text is stable.</summary>
+    /// <summary>
+    /// Returns the members that are within one histogram bucket of the slowest. The headline and the step single out a member only if it
+    /// is the only one, so that they agree and are stable.
+    /// </summary>
+    private static List<MemberWindow> SelectSlowest(DiskOperation operation, List<MemberWindow> slow)
+    {
+        var worst = slow.Max(member => operation.GetP99(member.Metrics));
+        return slow.FindAll(member => 2 * operation.GetP99(member.Metrics) >= worst);
+    }
+
     private static string DescribeSlowDisks(DiskOperation operation, List<MemberWindow> slow, bool isEverywhere)
     {
         var members = isEverywhere ? "all members" : JoinNames([.. slow.Select(member => member.Name)]);
-        var ranked = slow.Select(member => (member.Name, P99: operation.GetP99(member.Metrics))).OrderByDescending(m => m.P99).ToList();
-        var slowest = ranked is [var worst, var next, ..] && worst.P99 > 2 * next.P99 ? $", and slowest on {worst.Name}" : "";
+        var slowest = slow.Count > 1 && SelectSlowest(operation, slow) is [var worst] ? $", and slowest on {worst.Name}" : "";
         return $"{char.ToUpperInvariant(operation.Name[0])}{operation.Name[1..]} is slow on {members}{slowest}";
     }
 }

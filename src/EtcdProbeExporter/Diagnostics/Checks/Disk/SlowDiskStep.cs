@@ -8,9 +8,9 @@ namespace EtcdProbeExporter.Diagnostics.Checks.Disk;
 /// The step for a slow disk, with the quickest relief first: transfer leadership, move the pinned clients, and then repair the disk. The
 /// repair follows from the finding's evidence. The moves follow from the figures of each evaluation.
 /// </summary>
-/// <param name="AreSlowTogether">Whether several disks are about as slow as each other.</param>
+/// <param name="SlowestEndpoints">The members with the slowest disks, between which the headline does not distinguish.</param>
 /// <param name="MayBePausing">Whether so few fsyncs are slow that the process may be pausing instead.</param>
-internal sealed record SlowDiskStep(bool AreSlowTogether = false, bool MayBePausing = false) : IWindowStep
+internal sealed record SlowDiskStep(IReadOnlyList<string> SlowestEndpoints, bool MayBePausing = false) : IWindowStep
 {
     private const string CheckForPauses =
         "Check the disk, the CPU load and the memory pressure of node {node}, and the CPU limit of member {member}. "
@@ -18,14 +18,13 @@ internal sealed record SlowDiskStep(bool AreSlowTogether = false, bool MayBePaus
 
     private const string CheckSharedStorage = "They may share storage, so check the host, the datastore or the volumes' limits.";
 
-    public static SlowDiskStep Create(MemberWindow suspect, IEnumerable<MemberWindow> slow, ClusterWindow window)
+    public static SlowDiskStep Create(MemberWindow suspect, IEnumerable<MemberWindow> slowest, ClusterWindow window)
     {
-        var times = slow.Select(new WriteEstimate(window).GetDiskTime).OrderDescending().ToList();
         var fsync = window.Thresholds.WalFsync;
         var metrics = suspect.Metrics;
         var isMostlyFast = fsync.GetExpectedWait(metrics) < fsync.Threshold.Warning;
         return new SlowDiskStep(
-            AreSlowTogether: times is [var slowest, var next, ..] && slowest <= SlowDiskSearch.SimilarFactor * next,
+            [.. slowest.Select(member => member.Label)],
             MayBePausing: isMostlyFast && fsync.GetSeverity(metrics) == Severity.Warning && !metrics.HasLongFsync);
     }
 
@@ -37,7 +36,7 @@ internal sealed record SlowDiskStep(bool AreSlowTogether = false, bool MayBePaus
 
     private IEnumerable<string?> DescribeReliefAndRepair(Finding finding, ClusterWindow window)
     {
-        var relief = DiskRelief.Find(finding.DegradedEndpoints, window);
+        var relief = DiskRelief.Find(finding.DegradedEndpoints, SlowestEndpoints, window);
         if (relief.Successor is { } successor)
         {
             yield return $"Transfer leadership to {successor.Name} (etcdctl move-leader).";
@@ -52,7 +51,8 @@ internal sealed record SlowDiskStep(bool AreSlowTogether = false, bool MayBePaus
 
         // The text is a metric label and members can have long names, so it names the slow member only once.
         var owner = relief.ToLeave.Count == 0 ? "member {member} on node {node}" : "node {node}";
-        yield return (AreSlowTogether, finding.GrownWork) switch
+        var areSlowTogether = SlowestEndpoints.Any(endpoint => endpoint != finding.Endpoint);
+        yield return (areSlowTogether, finding.GrownWork) switch
         {
             (false, null) => $"Reduce other I/O on the disk of {owner}: find the process or the limit that slows it.",
             (false, { } work) => $"{work.Check} Check the disk of {owner} for a throughput limit and other I/O.",

@@ -31,6 +31,32 @@ public sealed class SlowDiskStepTests
     }
 
     [Theory]
+    [InlineData(0, 2)]
+    [InlineData(0, 6)]
+    [InlineData(1, 6)]
+    public void One_stall_among_equally_slow_disks_singles_out_no_member(int stalledMember, double stall)
+    {
+        var members = Enumerable.Range(0, 3).Select(i => Fsyncs(0.04) with
+        {
+            Metrics = WithFsyncs(0.04) with { WalFsync = TestMemberMetrics.Disk((0.04, 1000), (stall, i == stalledMember ? 1 : 0)) },
+        });
+
+        var diagnosis = AlertDiagnosis.Create(_cluster.Run(60, [.. members])[^1])!;
+
+        diagnosis.Text.Should().Be("WAL fsync is slow on all members.");
+        diagnosis.FirstStep.Should().StartWith("Reduce other I/O on the slow disks. ");
+    }
+
+    [Fact]
+    public void Step_names_the_node_that_the_headline_calls_the_slowest()
+    {
+        var diagnosis = AlertDiagnosis.Create(_cluster.Run(60, Fsyncs(0.11), Fsyncs(0.3), Fsyncs(0.11))[^1])!;
+
+        diagnosis.Text.Should().Be("WAL fsync is slow on all members, and slowest on m2.");
+        diagnosis.FirstStep.Should().Contain("node m2: find the process");
+    }
+
+    [Theory]
     [InlineData(0.8, 0.002, "Move clients *member m1 *find the process*")]
     [InlineData(0.002, 0.8, "Move clients *member m2 *find the process*")]
     public void Slow_commits_with_a_fast_WAL_move_only_the_clients(double leader, double follower, string step) =>
