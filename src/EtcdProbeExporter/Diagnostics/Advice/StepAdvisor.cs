@@ -72,7 +72,9 @@ internal static class StepAdvisor
     private static FirstStep WithText(this FirstStep step, string template, ClusterState state)
     {
         var command = template.EndsWith("{command}", StringComparison.Ordinal) ? PermissionGrant.FormatCommand(state.Access) : null;
-        return step with { Text = RunbookSteps.FillPlaceholders(template, ResolvePlaceholder), Command = command };
+        var pod = FindPodName(step.Node);
+        var text = pod is null ? template : template.Replace("node {node}", "the node of pod {node}", StringComparison.Ordinal);
+        return step with { Text = RunbookSteps.FillPlaceholders(text, ResolvePlaceholder), Command = command };
 
         string ResolvePlaceholder(string name) => name switch
         {
@@ -82,10 +84,13 @@ internal static class StepAdvisor
             "member" when MembershipCauses.IsNeverStarted(step.Cause) => FormatMembersThatNeverStarted(state.View),
             _ when step.Endpoint is null => $"that {name}",
             "member" when step.Member.Length > 0 => step.Member,
-            "node" => step.Node,
+            "node" => pod ?? step.Node,
             _ => step.Endpoint,
         };
     }
+
+    /// <summary>A pod's DNS name is POD.SERVICE.NAMESPACE.svc and the cluster domain (Kubernetes, "DNS for Services and Pods").</summary>
+    private static string? FindPodName(string host) => host.Split('.') is [var pod, _, _, "svc", ..] ? pod : null;
 
     /// <summary>A member has no name until it starts.</summary>
     private static string FormatMembersThatNeverStarted(ClusterView view) => DisplayFormat.JoinNames(

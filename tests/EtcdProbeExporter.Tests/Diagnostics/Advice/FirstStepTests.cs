@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Model;
@@ -28,6 +29,19 @@ public sealed class FirstStepTests
         diagnosis.GetStepText(finding).Should().Mention("member m1", "node m1", "WAL", "--etcd-servers", "API server");
         new FindingDocument(finding, diagnosis, new Uri("http://e/")).RunbookUrl.Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
+    }
+
+    [Theory]
+    [InlineData("etcd-0.etcd-headless.app.svc.cluster.local", "on the node of pod etcd-0 ")]
+    [InlineData("db1.example.com", "on node db1.example.com ")]
+    public void Step_does_not_call_a_pod_a_node(string host, string expected)
+    {
+        var state = TestClusters.HungLeader();
+        var hung = state.Endpoints[0];
+        var address = new EndpointAddress("http", host, 2379) { Name = hung.Label };
+        state = state with { Endpoints = [hung with { Probes = hung.Probes with { Address = address } }, .. state.Endpoints.Skip(1)] };
+
+        DiagnosisSequence.Sustain(state).FirstStep!.Text.Should().Contain(expected);
     }
 
     [Fact]
