@@ -265,7 +265,7 @@ groups:
       description: >-
         Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than 25ms in the last 30
         minutes, or a write is blocked.
-        Do now: Find the other processes that write to the disk of that node, and stop them or move them to another disk.
+        Do now: Find the other processes that write to the disk of that node, and limit them or move them to another disk.
       runbook_url: >-
         {{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeDiskSlow{{ else }}etcd-probe-exporter
         runbook EtcdProbeDiskSlow{{ end }}

@@ -86,6 +86,15 @@ groups:
     expr: |-
       max by (etcd_cluster, cluster_id) (etcd_probe_cluster_revision offset 150s <= etcd_probe_cluster_revision)
         > min by (etcd_cluster, cluster_id) (last_over_time(etcd_probe_cluster_revision[1m30s]))
+  # The exporters of a cluster to whose endpoints no exporter can open a connection. Established connections may still work.
+  - record: instance:etcd_probe_cluster:unreachable
+    expr: |-
+      group by (job, instance, etcd_cluster) (
+        etcd_probe_target_success_timestamp_seconds{etcd_endpoint=""} unless on (etcd_cluster, cluster_id) (
+          etcd_probe_target_success_timestamp_seconds{etcd_endpoint=""}
+            and on (job, instance, etcd_cluster) etcd_probe_endpoint_state{state!~"unreachable|tls_error"} == 1
+        )
+      )
 # The paging alerts for outages, after the exceptions and the diagnosis that they use.
 - name: etcd-probe-outage
   rules:
@@ -160,12 +169,18 @@ groups:
           unless on (job, instance, etcd_cluster) (etcd_probe_cluster_diagnosis_unsafe_after_rollback == 1 and on (etcd_cluster) etcd:rollback:info)
       )) or 0 * max by (etcd_cluster, instance, diagnosis, first_step) (etcd:diagnosis:info > 0)
         and on (etcd_cluster) last_over_time(etcd_probe_cluster_incident_open[10m])
-  # Pages if no endpoint has acknowledged a write for one probe interval plus timeout.
+  # Pages if no endpoint has acknowledged a write for one probe interval plus timeout. It also pages if no endpoint accepts a new client,
+  # as after a firewall change or when the server certificates have expired, although the exporters' established connections still work.
   - alert: EtcdClusterWritesFailing
     expr: |-
       max by (etcd_cluster) (
         etcd_probe_cluster_writable == 0
           unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="put"}
+      ) or max by (etcd_cluster) (
+        etcd_probe_endpoint_state{state="unreachable"} == 1
+          and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+          and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
+          unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
       )
     for: 30s
     keep_firing_for: 2m
@@ -175,7 +190,7 @@ groups:
     annotations:
       summary: etcd cluster writes are failing on all endpoints.
       description: >-
-        Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for 30s.
+        Cluster {{ $labels.etcd_cluster }}: writes or new connections have failed on all endpoints for 30s.
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query) (printf "topk(1,
         etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter
         check.{{ end }}
@@ -290,12 +305,18 @@ groups:
         {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
         }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
-  # It does not page if another exporter is known to monitor the same cluster.
+  # It also pages if its client certificate keeps it from opening new connections. It does not page if another exporter is known to monitor
+  # the same cluster.
   - alert: EtcdProbeExporterMisconfigured
     expr: |-
       max by (etcd_cluster) (
         etcd_probe_cluster_exporter_misconfigured == 1
           unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"}
+      ) or max by (etcd_cluster) (
+        etcd_probe_endpoint_state{state="unreachable"} == 1
+          and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+          and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
+          and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
       )
     for: 30s
     keep_firing_for: 2m
@@ -602,8 +623,9 @@ groups:
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdAlarmNoSpace'}[2m])" $labels.etcd_cluster | query) (printf "topk(1,
         etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database
-        by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota
-        as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.{{ end }}
+        by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with
+        kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled
+        within hours, or fills again after the repair, slow or stop the writer.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-
@@ -1483,12 +1505,12 @@ groups:
       severity: critical
       etcd_problem: resources
     annotations:
-      summary: etcd database is about to reach its quota.
+      summary: etcd database is at or near its quota.
       description: >-
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database is at
         {{ $value | humanizePercentage }} of its quota.
-        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-        space.
+        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+        If the database filled within hours, or fills again after the repair, slow or stop the writer.
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       runbook_url: >-
@@ -1518,8 +1540,8 @@ groups:
         {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database
         {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached
         its quota{{ end }}.
-        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-        space.
+        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+        If the database filled within hours, or fills again after the repair, slow or stop the writer.
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       runbook_url: >-

@@ -140,7 +140,7 @@ groups:
         $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
         of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
         faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-        Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+        Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-
@@ -179,7 +179,7 @@ groups:
         $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
         of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
         faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-        Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+        Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-
@@ -303,7 +303,7 @@ groups:
         $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
         of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
         faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-        Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+        Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-
@@ -342,7 +342,7 @@ groups:
         $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
         of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
         faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-        Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+        Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-
@@ -657,9 +657,10 @@ groups:
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdDatabaseQuotaLow',subject=%q}[2m])" $labels.etcd_cluster (or
         $labels.etcd_member $labels.etcd_endpoint) | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster |
-        query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and
-        stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are
-        running, as the runbook describes. Defragmentation helps only if much of the file is unused.{{ end }}
+        query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it
+        is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API
+        server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or
+        fills again after the repair, slow or stop the writer.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-
@@ -687,12 +688,12 @@ groups:
       severity: critical
       etcd_problem: resources
     annotations:
-      summary: etcd database is about to reach its quota.
+      summary: etcd database is at or near its quota.
       description: >-
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at
         {{ $value | humanizePercentage }} of its quota.
-        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-        space.
+        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+        If the database filled within hours, or fills again after the repair, slow or stop the writer.
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       runbook_url: >-
@@ -721,8 +722,8 @@ groups:
         Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database
         {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached
         its quota{{ end }}.
-        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-        space.
+        Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+        If the database filled within hours, or fills again after the repair, slow or stop the writer.
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       runbook_url: >-

@@ -131,7 +131,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Move no clients while another alert reports a split brain or inconsistent data.
+            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # Pages if the p99 is above the threshold, or three fsyncs in two minutes took longer than the next bucket bound. A recent fsync must have
@@ -152,7 +152,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Move no clients while another alert reports a split brain or inconsistent data.
+            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdWalFsyncSlow
 
       # Warns at once after an fsync of over 8s. Kubernetes's controllers and Patroni give up their leases after 10s.
@@ -213,7 +213,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Move no clients while another alert reports a split brain or inconsistent data.
+            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # The page of EtcdWalFsyncSlow, for backend commits. The three slow commits must take four times the threshold, because a commit makes two
@@ -234,7 +234,7 @@ groups:
             Do now: If the member is the leader, and a majority of the voters are running on much faster disks,
             transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there.
             Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-            Move no clients while another alert reports a split brain or inconsistent data.
+            Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
           runbook_url: etcd-probe-exporter runbook EtcdBackendCommitSlow
 
       # A hung fsync adds no sample to the histogram. This member has a leader, but completes no fsync while another member commits.
@@ -496,10 +496,11 @@ groups:
         for: 1m
         labels: { severity: critical, etcd_problem: resources }
         annotations:
-          summary: etcd database is about to reach its quota.
+          summary: etcd database is at or near its quota.
           description: >-
             Endpoint {{ $labels.etcd_endpoint }}: the database is at {{ $value | humanizePercentage }} of its quota.
-            Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer.
+            Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+            If the database filled within hours, or fills again after the repair, slow or stop the writer.
           runbook_url: etcd-probe-exporter runbook EtcdDatabaseFillingUp
 
       # A member's database has reached its quota. The state covers an exporter that may not call Status.
@@ -515,7 +516,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} rejects all writes.
             Do now: Run etcd-probe-exporter check to see whether to free database space or raise the quota.
-            Before you free space, stop or slow the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot.
+            If the database filled within hours, or fills again after the repair, slow or stop the writer,
+            whose keys etcd-probe-exporter db-usage finds in a snapshot.
             If another alert reports a rollback, a split brain or inconsistent data, follow that alert first.
           runbook_url: etcd-probe-exporter runbook EtcdAlarmNoSpace
 

@@ -278,7 +278,7 @@ spec:
         description: >-
           Exporter {{ $labels.instance }}: more than 10% of the probe's synced writes to etcd's disk took longer than 25ms in the last 30
           minutes, or a write is blocked.
-          Do now: Find the other processes that write to the disk of that node, and stop them or move them to another disk.
+          Do now: Find the other processes that write to the disk of that node, and limit them or move them to another disk.
         runbook_url: >-
           {{ range query `topk(1,etcd:exporter:info)` }}http://{{ .Labels.instance }}/runbooks/EtcdProbeDiskSlow{{ else }}etcd-probe-exporter
           runbook EtcdProbeDiskSlow{{ end }}
@@ -437,6 +437,15 @@ spec:
       expr: |-
         max by (etcd_cluster, cluster_id) (etcd_probe_cluster_revision offset 150s <= etcd_probe_cluster_revision)
           > min by (etcd_cluster, cluster_id) (last_over_time(etcd_probe_cluster_revision[1m30s]))
+    # The exporters of a cluster to whose endpoints no exporter can open a connection. Established connections may still work.
+    - record: instance:etcd_probe_cluster:unreachable
+      expr: |-
+        group by (job, instance, etcd_cluster) (
+          etcd_probe_target_success_timestamp_seconds{etcd_endpoint=""} unless on (etcd_cluster, cluster_id) (
+            etcd_probe_target_success_timestamp_seconds{etcd_endpoint=""}
+              and on (job, instance, etcd_cluster) etcd_probe_endpoint_state{state!~"unreachable|tls_error"} == 1
+          )
+        )
   # The paging alerts for outages, after the exceptions and the diagnosis that they use.
   - name: etcd-probe-outage
     rules:
@@ -511,12 +520,18 @@ spec:
             unless on (job, instance, etcd_cluster) (etcd_probe_cluster_diagnosis_unsafe_after_rollback == 1 and on (etcd_cluster) etcd:rollback:info)
         )) or 0 * max by (etcd_cluster, instance, diagnosis, first_step) (etcd:diagnosis:info > 0)
           and on (etcd_cluster) last_over_time(etcd_probe_cluster_incident_open[10m])
-    # Pages if no endpoint has acknowledged a write for one probe interval plus timeout.
+    # Pages if no endpoint has acknowledged a write for one probe interval plus timeout. It also pages if no endpoint accepts a new client,
+    # as after a firewall change or when the server certificates have expired, although the exporters' established connections still work.
     - alert: EtcdClusterWritesFailing
       expr: |-
         max by (etcd_cluster) (
           etcd_probe_cluster_writable == 0
             unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{operation="put"}
+        ) or max by (etcd_cluster) (
+          etcd_probe_endpoint_state{state="unreachable"} == 1
+            and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+            and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
+            unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
         )
       for: 30s
       keep_firing_for: 2m
@@ -526,7 +541,7 @@ spec:
       annotations:
         summary: etcd cluster writes are failing on all endpoints.
         description: >-
-          Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for 30s.
+          Cluster {{ $labels.etcd_cluster }}: writes or new connections have failed on all endpoints for 30s.
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query) (printf "topk(1,
           etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter
           check.{{ end }}
@@ -641,12 +656,18 @@ spec:
           {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
     # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
-    # It does not page if another exporter is known to monitor the same cluster.
+    # It also pages if its client certificate keeps it from opening new connections. It does not page if another exporter is known to monitor
+    # the same cluster.
     - alert: EtcdProbeExporterMisconfigured
       expr: |-
         max by (etcd_cluster) (
           etcd_probe_cluster_exporter_misconfigured == 1
             unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_failure:ignored{reason="isolated"}
+        ) or max by (etcd_cluster) (
+          etcd_probe_endpoint_state{state="unreachable"} == 1
+            and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
+            and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
+            and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
         )
       for: 30s
       keep_firing_for: 2m
@@ -953,8 +974,9 @@ spec:
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
           last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdAlarmNoSpace'}[2m])" $labels.etcd_cluster | query) (printf "topk(1,
           etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster | query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database
-          by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota
-          as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm.{{ end }}
+          by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with
+          kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled
+          within hours, or fills again after the repair, slow or stop the writer.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -1834,12 +1856,12 @@ spec:
         severity: critical
         etcd_problem: resources
       annotations:
-        summary: etcd database is about to reach its quota.
+        summary: etcd database is at or near its quota.
         description: >-
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database is at
           {{ $value | humanizePercentage }} of its quota.
-          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-          space.
+          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+          If the database filled within hours, or fills again after the repair, slow or stop the writer.
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         runbook_url: >-
@@ -1869,8 +1891,8 @@ spec:
           {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} ({{ $labels.etcd_cluster }}): the database
           {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached
           its quota{{ end }}.
-          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-          space.
+          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+          If the database filled within hours, or fills again after the repair, slow or stop the writer.
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         runbook_url: >-
@@ -2232,7 +2254,7 @@ spec:
           $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
           of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
           faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-          Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+          Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -2271,7 +2293,7 @@ spec:
           $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
           of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
           faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-          Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+          Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -2395,7 +2417,7 @@ spec:
           $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
           of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
           faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-          Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+          Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -2434,7 +2456,7 @@ spec:
           $labels.etcd_member $labels.etcd_endpoint) | query) }}{{ .Labels.first_step }}{{ else }}If the member is the leader, and a majority
           of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much
           faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it.
-          Move no clients while another alert reports a split brain or inconsistent data.{{ end }}
+          Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -2749,9 +2771,10 @@ spec:
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
           last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdDatabaseQuotaLow',subject=%q}[2m])" $labels.etcd_cluster (or
           $labels.etcd_member $labels.etcd_endpoint) | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster |
-          query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and
-          stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are
-          running, as the runbook describes. Defragmentation helps only if much of the file is unused.{{ end }}
+          query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it
+          is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API
+          server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or
+          fills again after the repair, slow or stop the writer.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-
@@ -2779,12 +2802,12 @@ spec:
         severity: critical
         etcd_problem: resources
       annotations:
-        summary: etcd database is about to reach its quota.
+        summary: etcd database is at or near its quota.
         description: >-
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database is at
           {{ $value | humanizePercentage }} of its quota.
-          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-          space.
+          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+          If the database filled within hours, or fills again after the repair, slow or stop the writer.
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         runbook_url: >-
@@ -2813,8 +2836,8 @@ spec:
           Member {{ or $labels.etcd_member $labels.instance }} ({{ or $labels.etcd_cluster $labels.job }}): the database
           {{ if gt $value 0.0 }}will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate{{ else }}has reached
           its quota{{ end }}.
-          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free
-          space.
+          Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes.
+          If the database filled within hours, or fills again after the repair, slow or stop the writer.
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         runbook_url: >-

@@ -78,7 +78,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is high."
-              description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): p99 WAL fsync latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
@@ -161,7 +161,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member m1 (prod): the slowest WAL fsyncs take at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): the slowest WAL fsyncs take at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
@@ -244,7 +244,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is high."
-              description: "Member m1 (prod): p99 backend commit latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): p99 backend commit latency is about 63.68ms, estimated from bucket bounds (threshold 25ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
@@ -327,7 +327,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member backend commit latency is very high."
-              description: "Member m1 (prod): the slowest backend commits take at least 256ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member m1 (prod): the slowest backend commits take at least 256ms (threshold 250ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
@@ -376,7 +376,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: slowness, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd member WAL fsync latency is very high."
-              description: "Member a:2379 (etcd): the slowest WAL fsyncs take at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Move no clients while another alert reports a split brain or inconsistent data."
+              description: "Member a:2379 (etcd): the slowest WAL fsyncs take at least 512ms (threshold 500ms). Do now: If the member is the leader, and a majority of the voters are running on much faster disks, transfer leadership to one of them (etcdctl move-leader). If another member is much faster, move the slow member's clients there. Reduce other I/O on the disk of its node: find the process or the limit that slows it. Do not move the leadership or any clients while another alert reports a split brain or inconsistent data."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
@@ -544,7 +544,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member a:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."
+              description: "Member a:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"

@@ -96,7 +96,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "m1 on node a (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+              description: "m1 on node a (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
@@ -106,14 +106,14 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "m1 on node a (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+              description: "m1 on node a (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_problem: resources, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "etcd database is about to reach its quota."
-              description: "m1 on node a (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+              summary: "etcd database is at or near its quota."
+              description: "m1 on node a (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
@@ -142,7 +142,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member m1 (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+              description: "Member m1 (prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
@@ -152,14 +152,14 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseFillingUp, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
               summary: "etcd database is projected to reach its quota within hours."
-              description: "Member m1 (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+              description: "Member m1 (prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_problem: resources, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "etcd database is about to reach its quota."
-              description: "Member m1 (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+              summary: "etcd database is at or near its quota."
+              description: "Member m1 (prod): the database is at 96.83% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"

@@ -195,7 +195,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "etcd cluster has a NOSPACE alarm."
-              description: "Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+              description: "Cluster prod has a NOSPACE alarm on member m1 and rejects all writes. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
@@ -206,7 +206,7 @@ tests:
           - exp_labels: { severity: critical, etcd_problem: outage, etcd_cluster: prod }
             exp_annotations:
               summary: "etcd cluster writes are failing on all endpoints."
-              description: "Cluster prod: writes have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check."
+              description: "Cluster prod: writes or new connections have failed on all endpoints for 30s. Do now: Run etcd-probe-exporter check."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
@@ -359,7 +359,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: '127.0.0.1:2379', etcd_cluster: prod, etcd_member: m1, node: 127.0.0.1 }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member m1 (prod): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."
+              description: "Member m1 (prod): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
@@ -367,7 +367,7 @@ tests:
           - exp_labels: { severity: warning, etcd_problem: EtcdDatabaseQuotaLow, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
             exp_annotations:
               summary: "etcd database is running out of quota."
-              description: "Member 10.0.0.3:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."
+              description: "Member 10.0.0.3:2379 (etcd): the database is at 90% of its quota. Do now: Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
               diagnosis: ""
               first_step: ""
               runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"

@@ -51,6 +51,7 @@ internal static class Scenarios
             }
         }),
         new("large-peer-packets-dropped", Minutes(4), DropLargePeerPacketsAsync) { UsesNamespaces = true },
+        new("new-connections-dropped", Minutes(4), DropNewClientConnectionsAsync) { UsesNamespaces = true },
         new("revision-bumped-then-stopped", Minutes(3), BumpRevisionAndStopAsync),
         new("role-revoked", Minutes(7), run => run.Etcd.EtcdctlAsync(ProbeUser.RevokeCommand))
         {
@@ -109,6 +110,7 @@ internal static class Scenarios
             HasRelayedExporter = true,
             ExporterArguments = ["--probe.interval", "60s"],
         },
+        new("exporter-cannot-connect-again", Minutes(4), CloseNewConnectionsOfExporterAsync) { HasRelayedExporter = true },
         new("follower-partitioned-without-status", Minutes(7), run => NamespaceNetwork.PartitionAsync(run.Follower.Namespace!))
         {
             Members = 5,
@@ -189,6 +191,20 @@ internal static class Scenarios
         var leader = await run.Etcd.WaitForLeaderAsync();
         await NamespaceNetwork.DropAsync(run.Follower.Namespace!, "peer0", ["in", "out"], "meta length > 1000");
         await BulkKeys.PutRepeatedlyAsync(leader, "large", times: 1, new string('x', 4000));
+    }
+
+    /// <summary>Simulates a firewall rule on every node that keeps the established connections.</summary>
+    private static Task DropNewClientConnectionsAsync(ScenarioRun run) => Task.WhenAll(run.Etcd.Members.Select(
+        member => NamespaceNetwork.DropAsync(member.Namespace!, "client0", ["in"], "tcp dport 2379 tcp flags & (syn | ack) == syn")));
+
+    private static Task CloseNewConnectionsOfExporterAsync(ScenarioRun run)
+    {
+        foreach (var relay in run.Relays)
+        {
+            relay.ClosesNewConnections = true;
+        }
+
+        return Task.CompletedTask;
     }
 
     private static Task CutOffExporterAsync(ScenarioRun run) =>

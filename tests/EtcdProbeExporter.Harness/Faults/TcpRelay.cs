@@ -53,6 +53,9 @@ internal sealed class TcpRelay : IAsyncDisposable
     /// <summary>The bandwidth limit per connection and direction, or null for no limit.</summary>
     public int? BytesPerSecond { get; set; }
 
+    /// <summary>Whether new connections are closed immediately, while the existing ones keep working.</summary>
+    public bool ClosesNewConnections { get; set; }
+
     /// <summary>Changes the mode. Existing connections are closed unless the new mode is <see cref="RelayMode.Silent"/>.</summary>
     public async Task SetModeAsync(RelayMode mode)
     {
@@ -107,7 +110,7 @@ internal sealed class TcpRelay : IAsyncDisposable
     private async Task ServeAsync(TcpClient client, RelayMode mode, CancellationToken cancellationToken)
     {
         using var accepted = client;
-        if (mode == RelayMode.Close)
+        if (mode == RelayMode.Close || ClosesNewConnections)
         {
             return;
         }

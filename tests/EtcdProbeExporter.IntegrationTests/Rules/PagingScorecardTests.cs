@@ -118,13 +118,56 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var row = ScorecardRow.Get(scenario);
         foreach (var recording in row.LoadWithHistories())
         {
-            var series = Deployment.OneExporter.SelectSeries(recording).Where(one => one.Target != Deployment.AdditionalExporter);
-
-            var alerts = await RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath], recording.History);
+            var alerts = await ReplayMinimalRulesAsync(row, recording);
 
             output.WriteLine(string.Join(", ", alerts.OrderBy(alert => alert.After)));
             AssertMinimalRow(row, alerts);
         }
+    }
+
+    /// <summary>This does not rely on what the row requires, so a new row cannot declare that only the minimal rules page.</summary>
+    [ToolTheory(Tools.NewestPromtool)]
+    [MemberData(nameof(Scenarios))]
+    public async Task Full_rules_page_wherever_the_minimal_rules_do(string scenario)
+    {
+        var row = ScorecardRow.Get(scenario);
+        foreach (var recording in row.LoadWithHistories())
+        {
+            var minimal = FindFirstPage(await ReplayMinimalRulesAsync(row, recording));
+            var full = FindFirstPage((await ReplayAsync(row, recording, [Deployment.OneExporter]))[Deployment.OneExporter]);
+
+            (full ?? TimeSpan.MaxValue).Should().BeLessThanOrEqualTo(minimal + Recording.ScrapeInterval ?? TimeSpan.MaxValue);
+        }
+    }
+
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("exporter-cut-off")]
+    [InlineData("exporter-cannot-connect-again")]
+    public async Task Both_rule_sets_page_if_the_failing_exporter_is_the_only_one(string scenario)
+    {
+        var recording = ScorecardRow.Get(scenario).Load();
+        var series = new Deployment("only the additional exporter").SelectSeries(recording).ToList();
+
+        foreach (var rules in (string[][])[[RuleFiles.MinimalRulesPath], await GetRulesAsync(Deployment.OneExporter)])
+        {
+            (await RecordingReplay.RunAsync(series, recording.Duration, rules)).Should()
+                .Contain(alert => alert.Name == "EtcdClusterWritesFailing");
+        }
+    }
+
+    /// <summary>The recorder has no TLS clusters, so this changes the cause of the failing connections.</summary>
+    [ToolTheory(Tools.NewestPromtool)]
+    [InlineData("client_certificate_expired", "EtcdProbeExporterMisconfigured")]
+    [InlineData("client_certificate_refused", "EtcdProbeExporterMisconfigured")]
+    [InlineData("certificate_expired", "EtcdClusterWritesFailing")]
+    public async Task New_connections_page_as_misconfigured_only_for_the_exporters_own_certificate(string cause, string page)
+    {
+        var recording = ScorecardRow.Get("new-connections-dropped").Load();
+        var series = Deployment.OneExporter.SelectSeries(recording).Select(one => one.Replace("closed_to_new_clients", cause));
+
+        var alerts = await RecordingReplay.RunAsync(series, recording.Duration, await GetRulesAsync(Deployment.OneExporter));
+
+        alerts.Where(alert => alert.Pages).Select(alert => alert.Name).Should().Equal(page);
     }
 
     [HistoryTheory(Tools.NewestPromtool)]
@@ -225,6 +268,14 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
         var namedDeadline = TimeSpan.FromSeconds(row.Page.DeadlineSeconds) + Recording.ScrapeInterval;
         pages.Should().Contain(page => page.Name == row.MinimalPage && page.After <= namedDeadline);
         pages.SelectMany(page => page.Steps).Should().NotContain(step => Regex.IsMatch(step, row.Page.MustNeverSay));
+    }
+
+    private Task<IReadOnlyList<FiredAlert>> ReplayMinimalRulesAsync(ScorecardRow row, Recording recording)
+    {
+        var series = Deployment.OneExporter.SelectSeries(recording).Where(one => one.Target != Deployment.AdditionalExporter);
+        return cache.GetOrAdd(
+            (row.Scenario, recording.History, RuleFiles.MinimalRulesPath),
+            () => RecordingReplay.RunAsync(series, recording.Duration, [RuleFiles.MinimalRulesPath], recording.History));
     }
 
     /// <summary>Replays the deployments concurrently, because the tests of one class would otherwise use a single CPU.</summary>

@@ -19,6 +19,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
     private static readonly RequiredPage SlowDisk = new("EtcdWalFsyncSlow", 150, "Reduce other I/O", ChangesMember);
     private static readonly RequiredPage NotMonitored = new("EtcdClusterNotMonitored", 195, "Check etcd first", ChangesMember);
     private static readonly RequiredPage WritesFail = new("EtcdClusterWritesFailing", 45, "log output|Start member|disk", DisruptsMember);
+    private static readonly RequiredPage NewConnectionsFail = new("EtcdClusterWritesFailing", 150, "new connections", ChangesMember);
     private static readonly RequiredPage WritesStall = new("EtcdEndpointWriteStalled", 180, "disk", ChangesMember);
     private static readonly RequiredPage RolledBack = new("EtcdDataRolledBack", 45, "volume is mounted", ChangesMember);
 
@@ -127,6 +128,17 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
             Exceptions = { [Deployment.WithoutMemberMetrics] = new("EtcdEndpointNoLeader", 90, "peer connection", ChangesMember) },
             PagedInEarlierReleases = false,
         },
+        new(
+            "new-connections-dropped",
+            "A firewall drops new client connections on every node, and keeps the established ones",
+            NewConnectionsFail)
+        {
+            // Every exporter must have seen the failure, and the slow one takes longer to confirm it.
+            Exceptions = { [Deployment.WithSlowExporter] = NewConnectionsFail with { DeadlineSeconds = 195 } },
+            OtherPages = [],
+            PagedInEarlierReleases = false,
+            PagesWithPreviousRules = false,
+        },
         new("exporters-die", "All exporters die, and the members' metrics stop with them", NotMonitored)
         {
             Recording = "calm",
@@ -216,6 +228,7 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         new("exporter-cut-off", "An additional exporter is cut off from all members") { MustWarn = "EtcdProbeExporterIsolated" },
         new("exporter-cut-off-at-30s", "The same, with a probe interval of 30s") { MustWarn = "EtcdProbeExporterIsolated" },
         new("exporter-cut-off-at-60s", "The same, with a probe interval of 60s") { MustWarn = "EtcdProbeExporterIsolated" },
+        new("exporter-cannot-connect-again", "An additional exporter cannot open new connections"),
     ];
 
     /// <summary>The name of the recording from which the scenario is derived.</summary>

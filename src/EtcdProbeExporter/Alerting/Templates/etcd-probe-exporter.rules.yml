@@ -232,7 +232,7 @@ groups:
           dashboard_url: /d/etcd-probe-overview
         action: repair
         first_steps:
-          otherwise: "Find the other processes that write to the disk of that node, and stop them or move them to another disk."
+          otherwise: "Find the other processes that write to the disk of that node, and limit them or move them to another disk."
       # The free fraction of the file system that holds etcd's data. Requires disk.path.
       - record: instance:etcd_probe_disk_free:ratio
         expr: |-

@@ -88,6 +88,15 @@ groups:
         expr: |-
           max by (${cluster_labels, cluster_id}) (etcd_probe_cluster_revision{${probe_selector}} offset 150s <= etcd_probe_cluster_revision{${probe_selector}})
             > min by (${cluster_labels, cluster_id}) (last_over_time(etcd_probe_cluster_revision{${probe_selector}}[1m30s]))
+      # The exporters of a cluster to whose endpoints no exporter can open a connection. Established connections may still work.
+      - record: instance:etcd_probe_cluster:unreachable
+        expr: |-
+          group by (${exporter_labels}) (
+            etcd_probe_target_success_timestamp_seconds{${probe_selector},etcd_endpoint=""} unless on (${cluster_labels, cluster_id}) (
+              etcd_probe_target_success_timestamp_seconds{${probe_selector},etcd_endpoint=""}
+                and on (${exporter_labels}) etcd_probe_endpoint_state{${probe_selector},state!~"unreachable|tls_error"} == 1
+            )
+          )
   # The paging alerts for outages, after the exceptions and the diagnosis that they use.
   - name: etcd-probe-outage
     rules:
@@ -160,12 +169,16 @@ groups:
               unless on (${exporter_labels}) (etcd_probe_cluster_diagnosis_unsafe_after_rollback{${probe_selector}} == 1 and on (${cluster_labels}) etcd:rollback:info)
           )) or 0 * max by (${cluster_labels, instance, diagnosis, first_step}) (etcd:diagnosis:info > 0)
             and on (${cluster_labels}) last_over_time(etcd_probe_cluster_incident_open{${probe_selector}}[10m])
-      # Pages if no endpoint has acknowledged a write for one probe interval plus timeout.
+      # Pages if no endpoint has acknowledged a write for one probe interval plus timeout. It also pages if no endpoint accepts a new client,
+      # as after a firewall change or when the server certificates have expired, although the exporters' established connections still work.
       - alert: EtcdClusterWritesFailing
         expr: |-
           max by (${cluster_labels}) (
             etcd_probe_cluster_writable{${probe_selector}} == 0
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{operation="put"}
+          ) or max by (${cluster_labels}) (
+            ${closed_to_new_clients}
+              unless ${own_certificate_fails}
           )
         for: 30s
         labels:
@@ -174,7 +187,7 @@ groups:
         annotations:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for ${for}.
+            Cluster {{ $labels.etcd_cluster }}: writes or new connections have failed on all endpoints for ${for}.
             Do now: ${diagnosed_step_or_check}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: start
@@ -247,12 +260,16 @@ groups:
         first_steps:
           otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
       # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
-      # It does not page if another exporter is known to monitor the same cluster.
+      # It also pages if its client certificate keeps it from opening new connections. It does not page if another exporter is known to monitor
+      # the same cluster.
       - alert: EtcdProbeExporterMisconfigured
         expr: |-
           max by (${cluster_labels}) (
             etcd_probe_cluster_exporter_misconfigured{${probe_selector}} == 1
               unless on (${series_labels}) instance:etcd_probe_failure:ignored{reason="isolated"}
+          ) or max by (${cluster_labels}) (
+            ${closed_to_new_clients}
+              and ${own_certificate_fails}
           )
         for: 30s
         labels:
@@ -389,7 +406,7 @@ groups:
           not_renewed: "Cause not determined. Test a new connection from node {node} to the leader's peer port (2380), and read the log output of member {member} for certificate errors."
           ended_early: "Make clients reacquire their etcd locks and leader elections, because two clients may hold the same one. Upgrade etcd as the runbook describes if it is older than 3.4.31 or 3.5.13."
           leader_hangs: "Wait for the leader to recover, because it renews the leases of all members. If its stall lasts, check its disk and its log output. The peer network needs no change."
-          otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, stop the client that creates them. Otherwise, transfer leadership to another member."
+          otherwise: "Count the leases with etcdctl lease list. If there are tens of thousands, limit the client that creates them, and stop it only if it can be spared. Otherwise, transfer leadership to another member."
       # Pages at once when the exporter has conclusive evidence of a split brain. The description lists the kinds.
       - alert: EtcdSplitBrain
         role: page
@@ -474,9 +491,9 @@ groups:
           space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
           no_space_elsewhere: "Cause not determined. Compare the other members' database sizes with their quotas, because member {member} has room. Disarm the alarm once all are below their quota."
           quota_differs: "Free database space by raising the quota of member {member} to that of the others while they are running, as the runbook DatabaseSpace describes. Then disarm the alarm. No data needs to be deleted."
-          no_space: "Free database space: first stop or slow the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running. The runbook DatabaseSpace has the remaining steps."
-          fragmented: "Free database space: first stop or slow the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. While all members are running, defragment one member at a time, the leader last. Then disarm the alarm. Much of the file is unused."
-          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. While all members are running, raise the quota as the runbook describes, or delete data (on Kubernetes, with kubectl), compact and defragment. Then disarm the alarm."
+          no_space: "Free database space: compact the history, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API server owns it), or raise the quota while all members are running. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the remaining steps."
+          fragmented: "Free database space: while all members are running, defragment one member at a time, the leader last. Then disarm the alarm. Much of the file is unused. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot."
+          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
       # The same for the CORRUPT alarm.
       - alert: EtcdAlarmCorrupt
         expr: |-
@@ -1160,15 +1177,15 @@ groups:
           severity: critical
           etcd_problem: resources
         annotations:
-          summary: etcd database is about to reach its quota.
+          summary: etcd database is at or near its quota.
           description: >-
             ${endpoint}: the database is at {{ $value | humanizePercentage }} of its quota.
             Do now: ${do_now}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: look
         first_steps:
-          not_compacted: "Free database space: first stop or slow any writer whose keys etcd-probe-exporter db-usage finds in a snapshot. Then compact, and enable auto-compaction in periodic mode. While all members are healthy, defragment one at a time. The runbook DatabaseSpace has the commands."
-          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. Stop or slow the writer before you free space."
+          not_compacted: "Free database space: compact the history, and enable auto-compaction unless an API server compacts it. While all members are healthy, defragment one at a time. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the commands."
+          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
       # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp
         role: ticket

@@ -484,8 +484,8 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: free
         first_steps:
-          not_compacted: "Free database space: first stop or slow any writer whose keys etcd-probe-exporter db-usage finds in a snapshot. Then compact, and enable auto-compaction in periodic mode. While all members are healthy, defragment one at a time. The runbook DatabaseSpace has the commands."
-          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and stop or slow the writer. Then compact, or delete data (on Kubernetes, with kubectl). Raise the quota only while all members are running, as the runbook describes. Defragmentation helps only if much of the file is unused."
+          not_compacted: "Free database space: compact the history, and enable auto-compaction unless an API server compacts it. While all members are healthy, defragment one at a time. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the commands."
+          otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
       # Pages if a member's database file has almost reached its quota. Skipped while the probe-based rule applies to the same endpoint.
       - alert: EtcdDatabaseFillingUp
         role: etcd_page
@@ -499,7 +499,7 @@ groups:
           severity: critical
           etcd_problem: resources
         annotations:
-          summary: etcd database is about to reach its quota.
+          summary: etcd database is at or near its quota.
           description: >-
             ${member}: the database is at {{ $value | humanizePercentage }} of its quota.
             Do now: ${do_now}

@@ -43,6 +43,15 @@ join_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoi
 # Recorded series take no selector, so an alert that reads nothing else would also fire for the clusters of another rule set.
 in_selected_clusters: 'and on (${cluster_labels}) etcd_probe_endpoint_configured{${probe_selector}}'
 
+# The endpoints that serve only an exporter's established connection, while no exporter can connect to any endpoint of their cluster.
+closed_to_new_clients: |-
+  etcd_probe_endpoint_state{${probe_selector},state="unreachable"} == 1
+      and on (${series_labels}) etcd_probe_success{${probe_selector},operation="get"} == 1
+      and on (${exporter_labels}) instance:etcd_probe_cluster:unreachable
+
+# Follows "and" or "unless", and matches the endpoints that reject the exporter's client certificate, or would because it has expired.
+own_certificate_fails: 'on (${series_labels}) etcd_probe_endpoint_cause_info{${probe_selector},cause=~"client_certificate_expired|client_certificate_refused"}'
+
 # Follows "unless timestamp(METRIC)", and drops a series that has disappeared without a staleness marker. With remote write, the samples of a
 # scrape arrive at different times, so this allows for one more scrape.
 before_last_scrapes: '+ 1.5 * ${scrape_interval} < on (job, instance) group_left () max by (job, instance) (timestamp(up))'
@@ -138,9 +147,9 @@ endpoint_down_step_or: >-
   last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdEndpointDown',subject=%q}[2m])" ${cluster_values}
   (or $labels.etcd_member $labels.etcd_endpoint) | query }}{{ .Labels.first_step }}{{ else }}
 
-# Follows an own step that moves clients. No diagnosis replaces that step if the exporter has restarted since it saw the data differ, and the
-# alert about the data arrives in another notification.
-unless_data_differs: Move no clients while another alert reports a split brain or inconsistent data.
+# Follows an own step that moves the leadership or clients. No diagnosis replaces that step if the exporter has restarted since it saw the data
+# differ, or if the step for the data is unsafe in an alert with a long hold. The alert about the data arrives in another notification.
+unless_data_differs: Do not move the leadership or any clients while another alert reports a split brain or inconsistent data.
 
 # Default links, used unless runbook_url or dashboard_url is set. They point to the scrape address of an exporter that probes the cluster.
 # Without one, runbook_url is the command that prints the runbook, and dashboard_url is a Grafana path.

@@ -60,7 +60,7 @@ internal static class DiskReportFormatter
 
         if (assessment.Stalls == 0)
         {
-            return $"is too slow for etcd: {p99}. Check for other I/O with iostat -x 1. If there is any, stop it and rerun the test. "
+            return $"is too slow for etcd: {p99}. Check for other I/O with iostat -x 1. If there is any, rerun the test without it. "
                 + "Otherwise, move etcd to a local SSD.";
         }
 

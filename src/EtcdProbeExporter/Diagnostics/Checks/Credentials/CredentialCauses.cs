@@ -31,6 +31,7 @@ internal static class CredentialCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.ClientCertificateExpired),
+            IsMatchedByRules = true,
         };
 
     public static readonly Cause ClientCertificateRejected =
@@ -42,6 +43,7 @@ internal static class CredentialCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.ClientCertificateRejected),
+            IsMatchedByRules = true,
         };
 
     public static readonly Cause CertificateExpired =
