@@ -120,9 +120,12 @@ internal sealed partial class RotatingConnection : IDisposable
     }
 
     /// <summary>Runs calls on a separate connection, which is closed when they complete.</summary>
-    public async Task<T> UseSeparateConnectionAsync<T>(Func<EtcdClient, Task<T>> calls, bool useLargeWindow = false)
+    /// <param name="updatesCertificate">Whether the connection's handshake updates <see cref="ServerCertificate"/>.</param>
+    public async Task<T> UseSeparateConnectionAsync<T>(
+        Func<EtcdClient, Task<T>> calls, bool useLargeWindow = false, bool updatesCertificate = false)
     {
-        using var connection = new EndpointConnection(_address, _cluster, static _ => { }, useLargeWindow);
+        Action<ConnectAttempt> onAttempt = updatesCertificate ? UpdateCertificate : static _ => { };
+        using var connection = new EndpointConnection(_address, _cluster, onAttempt, useLargeWindow);
         return await calls(connection.Client);
     }
 
@@ -313,9 +316,11 @@ internal sealed partial class RotatingConnection : IDisposable
             }
         }
 
-        _serverCertificate = attempt.Certificate ?? _serverCertificate;
+        UpdateCertificate(attempt);
         _onConnectAttempt(attempt);
     }
+
+    private void UpdateCertificate(ConnectAttempt attempt) => _serverCertificate = attempt.Certificate ?? _serverCertificate;
 
     private static partial class Log
     {

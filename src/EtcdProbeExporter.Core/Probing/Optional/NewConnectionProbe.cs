@@ -59,8 +59,12 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
         var startedAt = _cluster.Time.Now();
+
+        // The handshake shows a renewed certificate long before the probe connection is replaced. Behind a load balancer, it would show
+        // another member's certificate each time, and an alert about one of them would never last long enough to fire.
         var response = await endpoint.Connection.UseSeparateConnectionAsync(
-            client => client.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken));
+            client => client.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken),
+            updatesCertificate: endpoint.Kind != EndpointKind.Gateway);
         var isAccepted = response.IsOk || response.Failure.Kind == GrpcFailureKind.Status; // An error status is also a response.
         var isBlocked = !isAccepted && IsExistingConnectionResponsive(startedAt);
         _consecutiveFailures = isBlocked ? _consecutiveFailures + 1 : 0;

@@ -117,6 +117,27 @@ public sealed class NewConnectionProbeTests
     }
 
     [Fact]
+    public async Task Check_reports_the_current_server_certificate()
+    {
+        using var authority = new TestCertificates();
+        var certificate = authority.Sign("server").Certificate;
+        await using var member = await GrpcTestServer.StartAsync(
+            context => GrpcTestServer.RespondAsync(context, new MemberListResponse()), certificate: certificate);
+        var cluster = new ClusterConfiguration
+        {
+            Name = "c",
+            Endpoints = [new EndpointAddress("https", "127.0.0.1", member.Address.Port)],
+            Tls = new TlsConfiguration { CaFile = authority.CaFile },
+            Probe = new ProbeConfiguration { Interval = TimeSpan.FromMinutes(1), Timeout = TimeSpan.FromSeconds(30) },
+        };
+        using var endpoint = TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(cluster), cluster.Endpoints[0]);
+
+        await new NewConnectionProbe(endpoint).CheckAsync(CancellationToken.None);
+
+        endpoint.Connection.ServerCertificate!.NotAfter.Should().Be(certificate.NotAfter);
+    }
+
+    [Fact]
     public void Endpoint_that_blocks_new_clients_is_unreachable_but_counts_as_responsive()
     {
         var healthy = new EndpointEvidence { Put = new ProbeResult(), Get = new ProbeResult(), Status = new ProbeResult() };
