@@ -180,7 +180,7 @@ groups:
         etcd_probe_endpoint_state{state="unreachable"} == 1
           and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
           and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
-          unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
+          unless on (job, instance, etcd_cluster) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
       )
     for: 30s
     keep_firing_for: 2m
@@ -316,7 +316,7 @@ groups:
         etcd_probe_endpoint_state{state="unreachable"} == 1
           and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
           and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
-          and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
+          and on (job, instance, etcd_cluster) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
       )
     for: 30s
     keep_firing_for: 2m

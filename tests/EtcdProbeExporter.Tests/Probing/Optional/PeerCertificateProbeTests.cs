@@ -50,7 +50,7 @@ public sealed class PeerCertificateProbeTests
     private static TimeSpan GetDelay(
         TimeSpan lifetime, TimeSpan timeToExpiry, TimeSpan? timeToCaExpiry = null, RulesConfiguration? rules = null)
     {
-        var time = new ManualTimeProvider();
+        var time = new FakeTimeProvider(DateTimeOffset.UnixEpoch.AddYears(50));
         var now = time.GetUtcNow();
         var certificate = new CertificateValidity(now + timeToExpiry - lifetime, now + timeToExpiry, now + (timeToCaExpiry ?? timeToExpiry));
         var configuration = ClusterConfiguration.Default with { Rules = rules ?? new RulesConfiguration() };
