@@ -180,7 +180,8 @@ groups:
         etcd_probe_endpoint_state{state="unreachable"} == 1
           and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
           and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
-          unless on (job, instance, etcd_cluster) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
+          unless on (job, instance, etcd_cluster)
+          etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused|certificate_untrusted"}
       )
     for: 30s
     keep_firing_for: 2m
@@ -305,8 +306,8 @@ groups:
         {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
         }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
   # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
-  # It also pages if its client certificate keeps it from opening new connections. It does not page if another exporter is known to monitor
-  # the same cluster.
+  # It also pages if its client certificate or CA keeps it from opening new connections. It does not page if another exporter is known to
+  # monitor the same cluster.
   - alert: EtcdProbeExporterMisconfigured
     expr: |-
       max by (etcd_cluster) (
@@ -316,7 +317,8 @@ groups:
         etcd_probe_endpoint_state{state="unreachable"} == 1
           and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
           and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
-          and on (job, instance, etcd_cluster) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
+          and on (job, instance, etcd_cluster)
+          etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused|certificate_untrusted"}
       )
     for: 30s
     keep_firing_for: 2m

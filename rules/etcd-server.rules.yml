@@ -657,10 +657,10 @@ groups:
         Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
         last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdDatabaseQuotaLow',subject=%q}[2m])" $labels.etcd_cluster (or
         $labels.etcd_member $labels.etcd_endpoint) | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster |
-        query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it
-        is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API
-        server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or
-        fills again after the repair, slow or stop the writer.{{ end }}
+        query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot.
+        Compact the history, or delete data (with kubectl if an API server owns it). While all members are running, enable auto-compaction
+        in periodic mode unless an API server compacts the cluster, or raise the quota, as the runbook describes. If the database filled
+        within hours, or fills again after the repair, slow or stop the writer.{{ end }}
       diagnosis: >-
         {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
       first_step: >-

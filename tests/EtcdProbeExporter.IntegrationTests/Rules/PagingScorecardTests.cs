@@ -159,6 +159,7 @@ public sealed class PagingScorecardTests(ITestOutputHelper output, ReplayCache c
     [ToolTheory(Tools.NewestPromtool)]
     [InlineData("client_certificate_expired", "EtcdProbeExporterMisconfigured")]
     [InlineData("client_certificate_refused", "EtcdProbeExporterMisconfigured")]
+    [InlineData("certificate_untrusted", "EtcdProbeExporterMisconfigured")]
     [InlineData("certificate_expired", "EtcdClusterWritesFailing")]
     public async Task New_connections_page_as_misconfigured_only_for_the_exporters_own_certificate(string cause, string page)
     {

@@ -35,7 +35,8 @@ public sealed class ClientAdviceTests
     [InlineData("EtcdAlarmNoSpace", "no_space")]
     public void Cluster_that_is_not_compacted_is_first_told_to_compact(string alert, string cause) =>
         RunbookSteps.ForAlert(alert).GetText([cause]).Should()
-            .StartWith("Free database space: compact the history, and enable auto-compaction unless an API server compacts it. ");
+            .StartWith("Free database space: compact the history. ")
+            .And.MatchRegex(@"While all members are \w+, enable auto-compaction in periodic mode unless an API server compacts");
 
     [Theory]
     [InlineData("EtcdDatabaseQuotaLow")]

@@ -260,8 +260,8 @@ groups:
         first_steps:
           otherwise: "Cause not determined. Read the members' log output for peer connection errors (port 2380), certificate errors and slow fdatasync. If a member is down, start it first."
       # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
-      # It also pages if its client certificate keeps it from opening new connections. It does not page if another exporter is known to monitor
-      # the same cluster.
+      # It also pages if its client certificate or CA keeps it from opening new connections. It does not page if another exporter is known to
+      # monitor the same cluster.
       - alert: EtcdProbeExporterMisconfigured
         expr: |-
           max by (${cluster_labels}) (
@@ -491,7 +491,7 @@ groups:
           space_available: "Disarm the alarm with etcdctl alarm disarm. Every member's database is below its quota."
           no_space_elsewhere: "Cause not determined. Compare the other members' database sizes with their quotas, because member {member} has room. Disarm the alarm once all are below their quota."
           quota_differs: "Free database space by raising the quota of member {member} to that of the others while they are running, as the runbook DatabaseSpace describes. Then disarm the alarm. No data needs to be deleted."
-          no_space: "Free database space: compact the history, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API server owns it), or raise the quota while all members are running. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the remaining steps."
+          no_space: "Free database space: compact the history. If that frees too little, delete data (with kubectl if an API server owns it). While all members are running, enable auto-compaction in periodic mode unless an API server compacts the cluster, or raise the quota. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the remaining steps."
           fragmented: "Free database space: while all members are running, defragment one member at a time, the leader last. Then disarm the alarm. Much of the file is unused. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot."
           otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. While all members are running, compact and defragment, delete data (with kubectl if an API server owns it), or raise the quota, as the runbook describes. Then disarm the alarm. If the database filled within hours, or fills again after the repair, slow or stop the writer."
       # The same for the CORRUPT alarm.
@@ -1184,7 +1184,7 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}
         action: look
         first_steps:
-          not_compacted: "Free database space: compact the history, and enable auto-compaction unless an API server compacts it. While all members are healthy, defragment one at a time. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the commands."
+          not_compacted: "Free database space: compact the history. While all members are healthy, enable auto-compaction in periodic mode unless an API server compacts the cluster, and defragment one member at a time. If the database filled within hours, or fills again after the repair, slow or stop the writer, whose keys etcd-probe-exporter db-usage finds in a snapshot. The runbook DatabaseSpace has the commands."
           otherwise: "Find what fills the database by running etcd-probe-exporter db-usage on a snapshot, and free space as the runbook describes. If the database filled within hours, or fills again after the repair, slow or stop the writer."
       # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp

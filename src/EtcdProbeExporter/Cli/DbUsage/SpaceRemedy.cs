@@ -39,7 +39,9 @@ internal sealed record SpaceRemedy(string Cause, string Text)
 
         var isMostlyLive = liveSpace > size / 2;
         var liveLocation = Locate(ranking, prefix => prefix.LiveBytes, key => key.LiveBytes);
-        var rest = isMostlyLive ? $" The rest is live data and its overhead{liveLocation}, which only deleting keys would free." : "";
+        var liveData = $"The rest is live data and its overhead{liveLocation}, which only deleting keys would free "
+            + "(with kubectl if an API server owns them).";
+        var rest = isMostlyLive ? $" {liveData}" : "";
 
         // A cluster's ordinary data can take most of the quota, and a busy writer's history the rest.
         if (isMostlyLive && historySpace < MinHistoryShare * size)

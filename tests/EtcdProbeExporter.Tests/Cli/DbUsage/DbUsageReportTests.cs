@@ -116,7 +116,7 @@ public sealed class DbUsageReportTests
 
         var run = await TestDatabase.RunAsync(database.Build());
 
-        run.Output.Should().Contain("The rest is live data and its overhead, mainly under /t/, ");
+        run.Output.Should().Contain("The rest is live data and its overhead, mainly under /t/, ").And.Contain("with kubectl");
     }
 
     [Theory]

@@ -76,6 +76,7 @@ internal static class CredentialCauses
             State = EndpointState.TlsError,
             Kind = CauseKind.ExporterSide,
             Condition = WhenProblemIs(ConnectionProblem.CertificateUntrusted),
+            IsMatchedByRules = true,
         };
 
     public static readonly Cause TlsHandshakeFailed = new("tls_error", AlertCatalog.EndpointDown, RemediationAction.Investigate)
