@@ -82,6 +82,18 @@ public sealed class ChartRouteTests
         }
     }
 
+    [ToolFact(Requirements.Kubernetes, "amtool")]
+    public async Task Page_is_routed_whatever_a_templated_label_expands_to()
+    {
+        const string Labels = """prometheusRule: { settings: { labels: { env: "{{ $externalLabels.env }}" } } }""";
+        var routes = ChartRoutes.GetRoutes(Helm.TemplateValues(DaemonSet + Pages + Labels));
+
+        var receivers = await ChartRoutes.FindReceiversAsync(
+            routes, "alertname=EtcdQuorumLost severity=critical etcd_problem=outage namespace=monitoring env=prod");
+
+        receivers.Should().Be("pages");
+    }
+
     [HelmFact]
     public void Fields_that_the_user_sets_are_kept_and_the_others_are_filled_in()
     {
