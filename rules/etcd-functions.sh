@@ -179,6 +179,7 @@ etcd_serves() {
 etcd_check_others() {
   local id
   others=
+  etcd_unmanaged || return
   etcd_need etcdctl || return
   members=$(etcdctl member list) || fail "cannot list the members; check ETCDCTL_ENDPOINTS and the certificates" || return
   for id in $(awk -F', ' -v peer="$peer" '$4 != peer && $6 != "true" { print $1 }' <<<"$members"); do

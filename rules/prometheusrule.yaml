@@ -531,7 +531,8 @@ spec:
           etcd_probe_endpoint_state{state="unreachable"} == 1
             and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
             and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
-            unless on (job, instance, etcd_cluster) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
+            unless on (job, instance, etcd_cluster)
+            etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused|certificate_untrusted"}
         )
       for: 30s
       keep_firing_for: 2m
@@ -656,8 +657,8 @@ spec:
           {{ range printf "topk(1, etcd:exporter:info{etcd_cluster=%q})" $labels.etcd_cluster | query
           }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster | urlquery }}{{ end }}
     # Pages if an exporter's reads or writes fail on all endpoints only because of its own user or configuration, so that it could miss an outage.
-    # It also pages if its client certificate keeps it from opening new connections. It does not page if another exporter is known to monitor
-    # the same cluster.
+    # It also pages if its client certificate or CA keeps it from opening new connections. It does not page if another exporter is known to
+    # monitor the same cluster.
     - alert: EtcdProbeExporterMisconfigured
       expr: |-
         max by (etcd_cluster) (
@@ -667,7 +668,8 @@ spec:
           etcd_probe_endpoint_state{state="unreachable"} == 1
             and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_success{operation="get"} == 1
             and on (job, instance, etcd_cluster) instance:etcd_probe_cluster:unreachable
-            and on (job, instance, etcd_cluster) etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused"}
+            and on (job, instance, etcd_cluster)
+            etcd_probe_endpoint_cause_info{cause=~"client_certificate_expired|client_certificate_refused|certificate_untrusted"}
         )
       for: 30s
       keep_firing_for: 2m
@@ -2771,10 +2773,10 @@ spec:
           Do now: {{ range or (printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0) and on (instance, etcd_cluster, diagnosis)
           last_over_time(etcd_probe_cluster_diagnosis_explains{alert='EtcdDatabaseQuotaLow',subject=%q}[2m])" $labels.etcd_cluster (or
           $labels.etcd_member $labels.etcd_endpoint) | query) (printf "topk(1, etcd:rollback:info{etcd_cluster=%q})" $labels.etcd_cluster |
-          query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot. If it
-          is history, compact it, and enable auto-compaction unless an API server compacts it. Otherwise, delete data (with kubectl if an API
-          server owns it), or raise the quota while all members are running, as the runbook describes. If the database filled within hours, or
-          fills again after the repair, slow or stop the writer.{{ end }}
+          query) }}{{ .Labels.first_step }}{{ else }}Find what fills the database by running etcd-probe-exporter db-usage on a snapshot.
+          Compact the history, or delete data (with kubectl if an API server owns it). While all members are running, enable auto-compaction
+          in periodic mode unless an API server compacts the cluster, or raise the quota, as the runbook describes. If the database filled
+          within hours, or fills again after the repair, slow or stop the writer.{{ end }}
         diagnosis: >-
           {{ range printf "topk(1, etcd:diagnosis:info{etcd_cluster=%q} > 0)" $labels.etcd_cluster | query }}{{ .Labels.diagnosis }}{{ end }}
         first_step: >-

@@ -82,7 +82,7 @@ public sealed class RunbookConnectionTests
         var nodeProcedures = Pages.SelectMany(ReadBlocks).Where(NeedsNode)
             .Except([PastedFunctions, Connect, InspectSnapshot, CompareOldData]);
         nodeProcedures.Should().Contain([Restart, Replace, Restore, RenewCertificates]);
-        foreach (var block in nodeProcedures.Concat(["etcd_stop", "etcd_start"]))
+        foreach (var block in nodeProcedures.Concat(["etcd_stop", "etcd_start", "etcd_check_others"]))
         {
             string[] session = [Functions, WrapEtcdctl, ConnectToStatefulSet, "echo MARKER", block];
 
