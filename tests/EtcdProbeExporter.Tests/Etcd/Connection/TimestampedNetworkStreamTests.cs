@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
-using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
