@@ -66,7 +66,7 @@ public sealed partial class RunbookRemediationTests
 
         await first.InstallExporterAsync();
         (await cluster.PasteAsync(first, SaveDatabase, ShowUsage).SucceedsAsync()).Should()
-            .Contain("Live data takes most of the space, mainly under job-:");
+            .Contain("The rest is live data and its overhead, mainly under job-,");
         await cluster.PasteAsync(first, Defragment).SucceedsAsync();
         await cluster.PasteAsync(first, DisarmNoSpace).StopsAsync("database space exceeded");
 
