@@ -65,7 +65,8 @@ case $* in
       'reset-failed etcd') rm -f /run/node/start-limit-hit ;;
       'stop --no-block etcd') ;; # The job is only queued.
       'stop etcd')
-        if is_active; then kill "$(<$pid_file)"; fi
+        # A removed member exits by itself, possibly just before the signal. systemd counts that as stopped.
+        if is_active && ! kill "$(<$pid_file)" && is_active; then exit 1; fi
         while is_active; do sleep 0.1; done
         ;;
       *) echo "the stand-in does not support: systemctl $*" >&2; exit 1 ;;
