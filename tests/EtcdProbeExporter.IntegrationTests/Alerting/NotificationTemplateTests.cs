@@ -8,10 +8,10 @@ using EtcdProbeExporter.IntegrationTests.Support;
 namespace EtcdProbeExporter.IntegrationTests.Alerting;
 
 /// <summary>Sends prepared alerts through Alertmanager, to test the notification template on cases that are hard to cause.</summary>
-[Trait("Run", "quick")]
 public sealed class NotificationTemplateTests
 {
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Alerts_without_a_diagnosis_show_their_summary_and_own_step()
     {
         var alert = CreateAlert("EtcdWalFsyncSlow", "Member m0 is slow. Do now: Reduce I/O.", diagnosis: "", step: "");
@@ -24,6 +24,7 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Current_diagnosis_provides_the_title_and_the_step_and_an_unexplained_alert_adds_its_own()
     {
         var first = CreateAlert("EtcdA", "First. Do now: Old step.", "Old diagnosis.", "Old step.");
@@ -42,6 +43,7 @@ public sealed class NotificationTemplateTests
 
     /// <summary>An alert keeps its last annotations during keep_firing_for.</summary>
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task New_page_after_a_recovery_does_not_repeat_the_old_diagnosis()
     {
         var first = CreateAlert("EtcdA", "First. Do now: Old step.", "Old diagnosis.", "Old step.");
@@ -57,6 +59,7 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Evidence_about_data_leads_even_if_a_newer_alert_has_a_diagnosis()
     {
         var violation = CreateAlert("EtcdConsistencyViolation", "Lost write. Do now: Back up.", diagnosis: "", step: "");
@@ -76,6 +79,7 @@ public sealed class NotificationTemplateTests
     [ToolTheory("prometheus-alertmanager")]
     [InlineData(-3, "Summary of EtcdDataRolledBack.", "Check the volume.")]
     [InlineData(-1, "m2 is down.", "Start m2.")]
+    [Trait("Run", "quick")]
     public async Task Rollback_leads_after_an_outage_but_does_not_hide_a_later_one(int outageMinute, string title, string step)
     {
         var rollback = CreateAlert("EtcdDataRolledBack", "Gone. Do now: Check the volume.", "m2 is down.", step: "");
@@ -92,6 +96,7 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Rollback_omits_the_step_for_an_outage_that_is_over()
     {
         var rollback = CreateAlert("EtcdDataRolledBack", "Gone. Do now: Check the volume.", "The cluster lost data.", "Check the volume.");
@@ -103,6 +108,7 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Title_names_an_alert_that_still_fires()
     {
         var first = CreateAlert("EtcdA", "First. Do now: Old step.", diagnosis: "", step: "");
@@ -125,11 +131,13 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Slack_title_links_to_the_status_page() =>
         (await NotifyAsync(CreateAlert("EtcdA", "First. Do now: Step.", "Diagnosis.", "Step.")))[NotificationInbox.Slack].TitleLink
             .Should().Be("http://x:10379/");
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Alert_that_the_diagnosis_does_not_explain_keeps_its_own_title_and_step()
     {
         var notifications = await NotifyAsync(CreateAlert("EtcdCertificateExpiring", "Soon. Do now: Renew it.", "m1 is down.", step: ""));
@@ -142,6 +150,7 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Member_name_stays_text_in_each_format()
     {
         const string Name = "<!channel> &amp; {{ .X }}\r\nBcc: <b>";
@@ -160,6 +169,7 @@ public sealed class NotificationTemplateTests
     }
 
     [ToolFact("prometheus-alertmanager")]
+    [Trait("Run", "quick")]
     public async Task Test_page_has_no_empty_runbook_line()
     {
         var alert = CreateAlert("EtcdTestPage", "This is a test.", diagnosis: "", step: "");
@@ -205,6 +215,7 @@ public sealed class NotificationTemplateTests
     [ToolTheory("prometheus-alertmanager")]
     [InlineData("rules", "etcd prod: Diagnosis. [EtcdA in prod]")]
     [InlineData("missing", "[EtcdA in prod]")]
+    [Trait("Run", "quick")]
     public async Task Page_arrives_if_the_template_is_with_the_rules_and_also_if_it_is_missing(string rulesDirectory, string title)
     {
         var example = await File.ReadAllTextAsync(Path.Combine(RuleFiles.RulesDirectory, "alertmanager.yml"));
