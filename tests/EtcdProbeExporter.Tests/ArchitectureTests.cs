@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Hosting;
 using NetArchTest.Rules;
+using Xunit.Sdk;
 
 namespace EtcdProbeExporter.Tests;
 
@@ -35,6 +36,16 @@ public sealed partial class ArchitectureTests
         AssertLayers(application, "EtcdProbeExporter.Diagnostics.Checks",
             "Evidence", "Space", "Data", "Releases", "Network", "Load", "LeasesAndWatches", "Credentials", "Consensus", "Membership",
             "Lifecycle", "Exporter", "Latency", "Disk");
+    }
+
+    [Fact]
+    public void Directory_that_uses_a_later_one_fails_the_check()
+    {
+        var application = Types.InAssembly(typeof(ExporterService).Assembly);
+
+        var check = () => AssertLayers(application, "EtcdProbeExporter.Reports", "Json", Root, "Text");
+
+        check.Should().Throw<XunitException>().WithMessage("*EtcdProbeExporter.Reports.Json.*");
     }
 
     /// <summary>The later stages receive a diagnosis, whose steps have passed the policy. They neither run one nor write a step.</summary>
