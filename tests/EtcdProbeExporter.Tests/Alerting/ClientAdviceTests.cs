@@ -32,11 +32,18 @@ public sealed class ClientAdviceTests
     [Theory]
     [InlineData("EtcdDatabaseQuotaLow", "not_compacted")]
     [InlineData("EtcdDatabaseFillingUp", "not_compacted")]
-    [InlineData("EtcdAlarmNoSpace", "no_space")]
     public void Cluster_that_is_not_compacted_is_first_told_to_compact(string alert, string cause) =>
         RunbookSteps.ForAlert(alert).GetText([cause]).Should()
             .StartWith("Free database space: compact the history. ")
             .And.MatchRegex(@"While all members are \w+, enable auto-compaction in periodic mode unless an API server compacts");
+
+    /// <summary>A compaction does not shrink the file, so the file's size would always be a reason to delete data.</summary>
+    [Fact]
+    public void Data_is_deleted_only_if_a_compaction_leaves_the_size_in_use_near_the_quota() =>
+        RunbookSteps.ForAlert("EtcdAlarmNoSpace").GetText(["no_space"]).Should()
+            .StartWith("Free database space: compact the history. ")
+            .And.Contain("If the size in use stays near the quota, delete data")
+            .And.EndWith("auto-compaction.");
 
     [Theory]
     [InlineData("EtcdDatabaseQuotaLow")]

@@ -21,12 +21,23 @@ public sealed class RunbookAdviceTests
     }
 
     [Theory]
-    [InlineData("EtcdAlarmNoSpace")]
     [InlineData("EtcdDatabaseFillingUp")]
     [InlineData("EtcdDatabaseQuotaLow")]
     public void Compaction_comes_first_and_a_fast_writer_is_still_named(string page) =>
         Read(page).Split("## Mitigation")[1].Should()
             .MatchRegex("(?s)#compact-and-defragment.*#enable-auto-compaction. unless an API server.*#stop-the-writer");
+
+    /// <summary>Enabling auto-compaction restarts every member, and writes fail until the alarm is disarmed.</summary>
+    [Fact]
+    public void Alarm_is_disarmed_before_auto_compaction_is_enabled() =>
+        Read("EtcdAlarmNoSpace").Split("## Mitigation")[1].Should()
+            .MatchRegex("(?s)#compact-and-defragment.*#stop-the-writer.*#disarm-the-alarm.*#enable-auto-compaction. unless an API server");
+
+    [Theory]
+    [InlineData("EtcdAlarmNoSpace")]
+    [InlineData("EtcdDatabaseFillingUp")]
+    [InlineData("EtcdDatabaseQuotaLow")]
+    public void Only_unneeded_data_is_deleted(string page) => Read(page).Should().Contain("[delete unneeded data]");
 
     [Theory]
     [InlineData("EtcdDataRolledBack", "1. Stop etcd's clients.")]
