@@ -14,6 +14,9 @@ public sealed class RunbookStatefulSetTests
 {
     private const string State = StatefulSetSetup.State;
 
+    /// <summary>The blocks run on the operator's own machine, whose wc may print spaces before a count.</summary>
+    private const string PadCountsLikeMacOs = """wc() { printf '%8d\n' "$(command wc "$@")"; }""";
+
     [NodeFact("perl")]
     public async Task Failed_member_is_replaced_and_rolling_updates_resume_only_if_no_healthy_pod_would_restart()
     {
@@ -87,7 +90,7 @@ public sealed class RunbookStatefulSetTests
         await ReplaceAsync(cluster, "etcd-2").SucceedsAsync();
         await PasteAsync(cluster, "etcd-2", DisarmCorrupt).StopsAsync("STOP: a voting member is down");
         await RecreatePodAsync(cluster, damaged);
-        await PasteAsync(cluster, "etcd-2", DisarmCorrupt).SucceedsAsync();
+        await PasteAsync(cluster, "etcd-2", $"{PadCountsLikeMacOs}\n{DisarmCorrupt}").SucceedsAsync();
 
         (await cluster.Workstation!.RunAsync($"cat {State}/deleted")).Should().Be("pvc/data-etcd-2\npod/etcd-2\n");
         (await cluster.EtcdctlAsync(damaged, "get known")).Should().Be("known\noriginal-value\n");
