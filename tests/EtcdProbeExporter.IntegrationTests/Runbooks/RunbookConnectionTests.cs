@@ -72,6 +72,9 @@ public sealed class RunbookConnectionTests
         (await PasteAsync(StaleSettings, WrapEtcdctl, ConnectToStatefulSet, PrintMember).SucceedsAsync()).Should().EndWith("etcd-0,\n");
         (await PasteAsync(StaleSettings, Functions, connectToNode, Functions, PrintMember)).Output.Should().EndWith("m9,\n");
 
+        const string Alias = "shopt -s expand_aliases; alias etcdctl='env ETCDCTL_ENDPOINTS=127.0.0.1:2379 etcdctl'";
+        (await PasteAsync(Alias, WrapEtcdctl, ConnectToStatefulSet, PrintMember).SucceedsAsync()).Should().EndWith("etcd-0,\n");
+
         await PasteAsync("export ETCDCTL_ENDPOINTS=127.0.0.1:2379", TestWrite).StopsAsync("STOP: 127.0.0.1:2379 is not etcd-N");
         await PasteAsync("export ETCDCTL_ENDPOINTS=etcd-0.etcd.other.svc:2379", TestWrite).StopsAsync("is not etcd-N.SERVICE.default");
         await PasteAsync("ETCDCTL_ENDPOINTS= etcdctl member list").StopsAsync("STOP: list the pods");
