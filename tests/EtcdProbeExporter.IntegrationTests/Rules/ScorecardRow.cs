@@ -117,7 +117,6 @@ internal sealed record ScorecardRow(string Scenario, string Description, Require
         {
             OtherPages = [],
             MustWarn = "EtcdEndpointDown",
-            PagesWithPreviousRules = false,
         },
         new(
             "large-peer-packets-dropped",

@@ -31,6 +31,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("f9b989fa", true, 6)]
     [InlineData("af72ea46", true)]
     [InlineData("cf3bfcec", true)]
+    [InlineData("a98f0ecb", true)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded, int events = 5)
     {
         var fixtures = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures");
