@@ -2,6 +2,7 @@
 # Starts a temporary three-member etcd cluster on loopback and runs the exporter against it. It needs no root and installs nothing.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
+require_linux
 . "$(dirname "$0")/demo/tools.sh"
 . "$(dirname "$0")/demo/processes.sh"
 . "$(dirname "$0")/demo/cluster.sh"

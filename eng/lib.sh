@@ -82,6 +82,11 @@ use_etcd() {
   "$root/eng/tools/fetch-tools.sh" etcd-3.5
 }
 
+# require_linux: call it first. macOS has Bash 3.2, which can load this file, but fails on the others with obscure errors.
+require_linux() {
+  [ "$(uname -s)" = Linux ] || die "$0 requires Linux, but this system is $(uname -s); run it in a Debian or Ubuntu virtual machine"
+}
+
 require_dotnet() {
   command -v dotnet >/dev/null || die "the .NET SDK is not on PATH: see https://dotnet.microsoft.com/download"
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1

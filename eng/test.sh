@@ -10,6 +10,7 @@
 # warning. DEBIAN_MIRROR selects another mirror.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
+require_linux
 
 usage="usage: $0 [--all [RELEASE...] | --release RELEASE]"
 case ${1:-}:$# in

@@ -119,8 +119,9 @@ for tool; do
       mkdir -p "${directory%/bin}/share"
       cp -a "$unpacked/package/usr/share/prometheus" "${directory%/bin}/share/"
     fi
+    mkdir -p "$directory" # "install -D" of Rust coreutils 0.8.0 would replace a symbolic link in the path with a directory.
     for binary in "${binaries[@]}"; do
-      install -D "$unpacked/$binary" "$directory/$binary"
+      install "$unpacked/$binary" "$directory/$binary"
       echo "$pin" >"$directory/.$binary.pin"
     done
     rm -rf "$file" "$unpacked"

@@ -37,7 +37,7 @@ write_launcher() {
   # Chromium's file in usr/bin is a script with absolute paths, so its binary in usr/lib comes first. It needs PulseAudio's library.
   for directory in "usr/lib/$1" usr/bin bin usr/sbin sbin; do
     [ -f "$system/$directory/$1" ] || continue
-    install -D /dev/stdin "$system/launchers/$1" <<LAUNCHER
+    install /dev/stdin "$system/launchers/$1" <<LAUNCHER
 #!/bin/sh
 launcher=\$(/bin/readlink -f "\$0")
 system=\${launcher%/launchers/*}
@@ -57,7 +57,7 @@ exit_unavailable() {
 command -v apt-get >/dev/null || exit_unavailable "${missing[@]}"
 log_step "unpacking into artifacts/: ${missing[*]}"
 download || exit_unavailable "${missing[@]}"
-mkdir -p "$system"
+mkdir -p "$system/launchers" # "install -D" of Rust coreutils 0.8.0 would replace a symbolic link in the path with a directory.
 # Some dependencies have setuid helpers, which must not lie around in a checkout without security updates.
 shopt -s nullglob
 for package in "$work"/archives/*.deb; do

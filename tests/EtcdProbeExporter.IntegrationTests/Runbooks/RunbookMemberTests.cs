@@ -154,7 +154,9 @@ public sealed class RunbookMemberTests
 
         await node.RunAsync("touch /run/node/no-unit");
         await cluster.PasteAsync(node, StopForRestore).StopsAsync("STOP: found no manifest and no unit");
-        await node.RunAsync("rm /run/node/no-unit; cp /bin/sleep /srv/etcd; /srv/etcd 600 </dev/null >/dev/null 2>&1 &");
+
+        // A copy of sleep would not run as "etcd", because Rust coreutils select the utility by the file name.
+        await node.RunAsync("rm /run/node/no-unit; cp /bin/bash /srv/etcd; /srv/etcd -c 'sleep 600 & wait' </dev/null >/dev/null 2>&1 &");
         await node.WaitUntilAsync("[ $(pgrep -cx etcd) = 2 ]");
         await cluster.PasteAsync(node, StopForRestore).StopsAsync("STOP: several etcd processes");
         await node.RunAsync("etcdctl get health; kill $(pgrep -xn etcd)");
