@@ -94,6 +94,12 @@ run_benchmarks() { EXPORTER_PROGRAM=$binary BENCHMARK_FLEETS=3:5s BENCHMARK_FROZ
 
 run_probe_cost() { eng/measure-probe-cost.sh "$binary" --probe.interval=15s; }
 
+run_readiness_checks() {
+  local project=EtcdProbeExporter.IntegrationTests
+  EXPORTER_PROGRAM=$binary MEASURE=1 dotnet test "tests/$project/bin/Release/net10.0/$project.dll" --filter Probe_load_on_a_slow_disk \
+    --logger 'console;verbosity=detailed' -- RunConfiguration.TreatNoTestsAsError=true
+}
+
 # step NAME [PATH...]: calls run_NAME, unless it has finished with the same content of each PATH. A step without a PATH always runs.
 step() {
   local name=$1 started=$SECONDS inputs code
@@ -128,6 +134,7 @@ step fault_trials "${product[@]}"
 step degradation_trials "${product[@]}"
 step benchmarks "${product[@]}"
 step probe_cost "${product[@]}"
+step readiness_checks "${product[@]}"
 
 echo
 grep -hoP '\*\*\K[^*]+(?=\*\*)' "$out"/{fault,degradation}-figures.md # The totals are in bold.
