@@ -93,6 +93,18 @@ public sealed class DegradationCauseTests
         summary.Should().Mention("peer network", "m1 to m3 200 ms", "1.0 ms");
     }
 
+    [Theory]
+    [InlineData(0.021, 0.35, "slow")]
+    [InlineData(0.072, 0.6, "slow")]
+    [InlineData(0.072, 0.35, "slow_peer_link")]
+    public void Peer_network_is_blamed_only_if_its_round_trips_can_explain_the_delay(double roundTrip, double put, string cause)
+    {
+        var leader = new SimulatedMember(put) { Metrics = WithPeers((3, roundTrip)) with { ResponseTime = Seconds(0.002) } };
+        var follower = new SimulatedMember(put) { Metrics = Normal with { ResponseTime = Seconds(0.002) } };
+
+        Diagnose(leader, follower, follower).Cause.Should().Be(cause);
+    }
+
     [Fact]
     public void Member_that_all_slow_links_have_in_common_is_named_once_they_show()
     {

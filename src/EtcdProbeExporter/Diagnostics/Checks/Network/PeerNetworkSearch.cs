@@ -19,6 +19,12 @@ internal static class PeerNetworkSearch
     /// <summary>Links with one fault can differ by this factor, because a sample with lost packets includes connection setup.</summary>
     private const int MaxSpread = PeerLink.OutlierFactor * PeerRoundTrip.RoundTripsWithSetup;
 
+    /// <summary>
+    /// A write through a follower takes two round trips, and can queue behind others. etcd's round-trip time is a moving average, which
+    /// lags behind a new delay. In recordings of a leader whose links were full, the requests took three to six times that figure.
+    /// </summary>
+    private const int MaxRoundTripsPerRequest = 6;
+
     public static readonly Cause SlowPeerLink = new("slow_peer_link", AlertCatalog.PeerNetworkSlow, RemediationAction.Investigate)
     {
         RequiredEvidence = "The peer round-trip time has grown, or only this follower's linearizable reads are slow.",
@@ -44,13 +50,15 @@ internal static class PeerNetworkSearch
 
     /// <summary>
     /// Finds the remaining slow links, such as those of a member whose clients' link is slow too. Members that all lack CPU look the same,
-    /// and none of them stands out, so each must serve its metrics far faster than a round trip.
+    /// and none of them stands out, so each must serve its metrics far faster than a round trip. A lack of CPU in short bursts escapes that
+    /// test, so the round trips must also be long enough to explain the delay.
     /// </summary>
     public static IEnumerable<DegradationEvidence> FindSlowPeerNetwork(ClusterWindow window)
     {
         var links = FindSlowLinks(window);
         var members = window.Members.Where(member => links.Exists(link => link.Connects(member.Endpoint.LastMemberId))).ToList();
-        var waiting = members.FindAll(member => WaitsForPeers(member, links, window));
+        var waiting = members.FindAll(member =>
+            WaitsForPeers(member, links, window) && member.Delay <= MaxRoundTripsPerRequest * links[0].RoundTrip);
         if (waiting.Exists(member => !IsSlowToApply(member, window)) && !members.Exists(MayLackCpu))
         {
             const string Step = "Check the peer network (port 2380) for saturation, packet loss and latency. Do not restart any member.";
