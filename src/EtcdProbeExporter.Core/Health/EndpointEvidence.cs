@@ -72,9 +72,14 @@ internal readonly record struct EndpointEvidence
     public static EndpointEvidence Create(EndpointSnapshot endpoint, ulong? mainClusterId)
     {
         var isUnresponsive = HasStoppedResponding(endpoint);
+        var put = GetCurrentResult(endpoint, ProbeOperation.Put, isUnresponsive);
+
+        // The exporter may have accepted the member's cluster ID since it refused the put, as after a restore.
+        var isRefusalOutdated = put?.Failure == FailureReason.ClusterMismatch && endpoint.Metadata is { } metadata
+            && metadata.ClusterId == mainClusterId;
         return new EndpointEvidence
         {
-            Put = GetCurrentResult(endpoint, ProbeOperation.Put, isUnresponsive),
+            Put = isRefusalOutdated ? null : put,
             Get = GetCurrentResult(endpoint, ProbeOperation.Get, isUnresponsive),
             GetLocal = GetCurrentResult(endpoint, ProbeOperation.GetLocal, isUnresponsive),
             Status = GetCurrentResult(endpoint, ProbeOperation.Status, isUnresponsive),

@@ -18,7 +18,10 @@ internal sealed class ClusterIdVerifier(ClusterContext cluster, ByteString key)
     public async ValueTask<(ProbeResult? Failure, int Connection, bool IsEtcd)> VerifyAsync(
         EtcdClient client, string endpoint, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (client.ObservedCluster is not { } identity || identity.Connection != client.ConnectionCount)
+        // A refusal counts as a response from the endpoint, so it never rests on an earlier response. The server may have stopped since.
+        if (client.ObservedCluster is not { } identity
+            || identity.Connection != client.ConnectionCount
+            || !cluster.Identity.Matches(identity.ClusterId))
         {
             (var failure, identity) = await IdentifyConnectionAsync(client, timeout, cancellationToken);
             if (failure is not null)
