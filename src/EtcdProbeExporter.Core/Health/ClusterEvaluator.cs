@@ -26,6 +26,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private readonly EndpointHealthEvaluator _endpointEvaluator = new(stallGracePeriod ?? StallGracePeriod.Max);
     private readonly SplitBrainDetector _splitBrain = new(claimRetention, raftTiming);
     private readonly SharedIdDetector _sharedIds = new();
+    private readonly SplitMemberTracker _splitMembers = new();
     private readonly LeadershipTracker _leadership = new();
     private readonly ConsistencyChecker _consistency = new();
     private readonly Lock _lock = new(); // Probes report to the consistency checker concurrently.
@@ -58,6 +59,9 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         }
     }
 
+    /// <summary>Takes over what a reload must not forget from the latest state of the previous configuration.</summary>
+    public void ContinueFrom(ClusterState previous) => _splitMembers.Members = previous.View.SplitMembers;
+
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public ClusterState Evaluate(ClusterSnapshot probes, Instant now)
     {
@@ -69,6 +73,8 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         var view = ClearToleranceIfLeaderless(CreateView(memberEndpoints, probes), now);
         RecordMembershipChange(view, now);
         UpdateMemberList(view.MemberList, memberEndpoints);
+        _splitMembers.Update(memberEndpoints, view, _previousClusterId);
+        view = view with { SplitMembers = _splitMembers.Members };
 
         // Consistency comes first. A restore resets the split-brain and leadership history, and a violation can confirm a split brain.
         var consistency = CheckConsistency(view);

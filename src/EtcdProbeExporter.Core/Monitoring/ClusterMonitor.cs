@@ -87,6 +87,7 @@ internal sealed class ClusterMonitor : IProbeObserver, IDisposable
             Prober.AddDiscovered(address);
         }
 
+        _evaluator.ContinueFrom(previous.Latest);
         _collectors.ForEach(collector => collector.ContinueFrom(previous));
     }
 

@@ -48,6 +48,17 @@ internal sealed record ClusterSnapshot
         GetLastResult(operation) is { Succeeded: false } failure ? failure : null;
 
     /// <summary>
+    /// Returns whether the latest put of any probe has succeeded, and was sent after the given time and after the cluster probe's put last
+    /// failed.
+    /// </summary>
+    public bool HasWrittenSince(Instant since)
+    {
+        var sentAfter = GetClusterFailure(ProbeOperation.Put) is { } failure ? Instant.Max(since, failure.EndedAt) : since;
+        return Endpoints.SelectMany(endpoint => endpoint.Operations).Concat(Operations)
+            .Any(o => o is { Operation: ProbeOperation.Put, Last: { Succeeded: true } put } && put.SentAt > sentAfter);
+    }
+
+    /// <summary>
     /// Returns when a probe ended, relative to this snapshot's wall clock. The system time may have changed since the probe.
     /// </summary>
     public DateTimeOffset GetEndTimeUtc(ProbeResult result) =>

@@ -31,8 +31,9 @@ internal static class CauseCatalog
         ProxyCauses.ProxyReadsPartlyStalled,
 
         // Unreachable. A name that is known to work and has no DNS record counts like a refused connection. A member that has peer
-        // traffic or was removed must not be started, so those causes precede the ones that rely on the connection error.
+        // traffic, was removed or has split off must not be started, so those causes precede the ones that rely on the connection error.
         NetworkCauses.DnsServerUnresponsive,
+        SplitMemberCauses.DownAfterSplit,
         NetworkCauses.DnsNameNotFound,
         NetworkCauses.PartitionedFromClients,
         MembershipCauses.Removed,
@@ -47,6 +48,7 @@ internal static class CauseCatalog
         NetworkCauses.Unreachable,
 
         // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
+        SplitMemberCauses.UnresponsiveAfterSplit,
         StartupCauses.CatchingUp,
         StartupCauses.NotJoined,
         StartupCauses.RunningNotServing,
@@ -87,6 +89,7 @@ internal static class CauseCatalog
 
         // Foreign.
         MembershipCauses.InOriginalCluster,
+        SplitMemberCauses.SplitOff,
         MembershipCauses.ForeignCluster,
 
         // Write stall in the WAL or the backend. A member that still responds to heartbeats has no stalled disk.

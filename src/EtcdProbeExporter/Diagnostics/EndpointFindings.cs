@@ -63,6 +63,11 @@ internal static class EndpointFindings
             return NoSpaceCauses.FindFullMemberStep;
         }
 
+        if (cause == SplitMemberCauses.SplitOff)
+        {
+            return SplitMemberCauses.FindStepWithoutQuorum(context.State.View);
+        }
+
         return UnreachableStep.Find(cause, context) ?? ConfigurationStep.Find(cause, context.Endpoint, context.State);
     }
 

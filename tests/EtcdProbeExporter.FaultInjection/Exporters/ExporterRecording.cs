@@ -8,6 +8,8 @@ internal sealed record ExporterRecording
 
     public required IReadOnlyList<ScrapeSample> Scrapes { get; init; }
 
+    public IReadOnlyList<HeadlineSample> Headlines { get; init; } = [];
+
     /// <summary>The periods in which the exporter was restarting or paused.</summary>
     public IReadOnlyList<(TimeSpan From, TimeSpan To)> Downtimes { get; init; } = [];
 

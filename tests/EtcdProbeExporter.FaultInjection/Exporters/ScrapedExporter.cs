@@ -9,10 +9,14 @@ internal sealed class ScrapedExporter : IAsyncDisposable
 {
     private static readonly TimeSpan ScrapeInterval = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>The status is requested with one in this many scrapes, which is about once per evaluation.</summary>
+    private const int ScrapesPerHeadline = 5;
+
     private readonly Func<Task<ExporterProcess>> _start;
     private readonly TrialClock _clock;
     private readonly CancellationTokenSource _stop = new();
     private readonly List<ScrapeSample> _scrapes = [];
+    private readonly List<HeadlineSample> _headlines = [];
     private readonly List<string> _failures = [];
     private readonly List<(TimeSpan From, TimeSpan To)> _downtimes = [];
     private readonly List<string> _logs = [];
@@ -32,7 +36,8 @@ internal sealed class ScrapedExporter : IAsyncDisposable
     public TimeSpan StartedAt { get; }
 
     /// <summary>The recorded scrapes and log output. Read this only after scraping has stopped.</summary>
-    public ExporterRecording Recording => new() { StartedAt = StartedAt, Scrapes = _scrapes, Downtimes = _downtimes, Log = Log };
+    public ExporterRecording Recording =>
+        new() { StartedAt = StartedAt, Scrapes = _scrapes, Headlines = _headlines, Downtimes = _downtimes, Log = Log };
 
     public ExporterProcess Process => _process;
 
@@ -192,6 +197,12 @@ internal sealed class ScrapedExporter : IAsyncDisposable
             lock (_scrapes)
             {
                 _scrapes.Add(scrape);
+            }
+
+            if (_scrapes.Count % ScrapesPerHeadline == 0)
+            {
+                using var status = await _process.GetAsync("/api/v1/status");
+                _headlines.Add(HeadlineSample.Parse(await status.Content.ReadAsStringAsync(), _clock.StartedAt));
             }
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException && !_isDown)

@@ -32,10 +32,11 @@ internal sealed class TrialEvaluator(
                 .Select(m => "second exporter: " + m));
         }
 
-        // Incident timestamps are unreliable after a clock step.
+        // The timestamps of incidents and puts are unreliable after a clock step.
         if (!plan.Faults.Any(f => ClockFaults.Contains(f.Fault.Name)))
         {
             misclassifications.AddRange(IncidentChecker.Check(data, incidents));
+            misclassifications.AddRange(HeadlineChecker.Check(data.Exporter.Headlines).Select(m => m.ToString()));
         }
 
         var alertChecker = CreateAlertChecker(data, result.SkippedFaults.Count > 0);

@@ -25,6 +25,7 @@ public sealed class ForeignClusterTests
             "the endpoint is foreign and its puts are not sent");
         during.ClusterMetric("writable").Should().Be(1);
         during.ClusterFailures("put").Should().Be(0);
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "correct  foreign", "the step is to correct the address");
 
         foreach (var member in etcd.Members)
         {
@@ -36,5 +37,50 @@ public sealed class ForeignClusterTests
             "all are down");
         (await other.GetRevisionAsync()).Should().Be(before);
         (await other.EtcdctlAsync(["get", "--prefix", "/etcd-probe", "--keys-only"])).Trim().Should().BeEmpty();
+    }
+
+    [EtcdTheory]
+    [InlineData("unreachable")]
+    [InlineData("unresponsive")]
+    public async Task Foreign_endpoint_that_stops_responding_keeps_one_state(string state)
+    {
+        await using var etcd = await EtcdCluster.StartAsync(1);
+        await using var other = await EtcdCluster.StartAsync(1);
+        var foreign = other.Members[0];
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "2s"]);
+        await exporter.EventuallyAsync(s => s.Failures(foreign, "put", "cluster_mismatch") > 0, "a put is refused");
+
+        await (state == "unreachable" ? foreign.KillAsync() : foreign.FreezeAsync());
+        var down = await exporter.EventuallyAsync(s => s.State(foreign) == state, $"the endpoint is {state}");
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        await exporter.EventuallyAsync(s => s.Attempts(foreign, "put") >= down.Attempts(foreign, "put") + 5, "five more puts are attempted");
+
+        recorder.GetStates(foreign).Should().NotBeEmpty().And.NotContain("foreign");
+    }
+
+    /// <summary>Only m0 still has the data, but nothing shows that without a history.</summary>
+    [EtcdFact]
+    [Trait("EachRelease", "yes")]
+    public async Task Check_and_a_new_exporter_take_no_side_if_the_majority_has_lost_its_data()
+    {
+        await using var etcd = await EtcdCluster.StartAsync();
+        var emptied = etcd.Members.Skip(1).ToList();
+        await Task.WhenAll(emptied.Select(member => member.KillAsync()));
+        foreach (var member in emptied)
+        {
+            Directory.Delete(etcd.GetDataDirectory(member), recursive: true);
+            member.ExtraArguments = ["--initial-cluster", string.Join(',', emptied.Select(m => $"{m.Name}={etcd.GetNode(m).PeerUrl}"))];
+            member.Start();
+        }
+
+        await Task.WhenAll(emptied.Select(member => etcd.WaitForEtcdctlAsync(["get", "health"], member)));
+
+        var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "-o", "json"]);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+
+        FirstStepQueries.FormatStep(check.Output).Should().Be("look m0 split_off");
+        check.Output.Should().Contain("compare both sides").And.NotContainAny("Correct the address", "still writable", "still succeed");
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look m0 split_off", "the step is to compare both sides");
     }
 }

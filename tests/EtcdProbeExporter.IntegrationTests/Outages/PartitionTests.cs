@@ -59,6 +59,30 @@ public sealed class PartitionTests
         recorder.GetStates(oldLeader).Should().NotContain("watch_stalled");
     }
 
+    /// <summary>The exporter and one follower share a site, which loses its link to the leader's. All still reach the third member.</summary>
+    [RootFact("ip", "nft")]
+    public async Task Member_without_a_leader_is_no_outage_while_writes_reach_a_leader_that_the_exporter_cannot()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(usesNamespaces: true, arguments: ["--pre-vote=true"]);
+        await using var exporter = await ExporterProcess.StartAsync(etcd);
+        var leader = await etcd.WaitForLeaderAsync();
+        var follower = await etcd.GetFollowerAsync();
+        var third = etcd.Members.Single(member => member != leader && member != follower);
+
+        await NamespaceNetwork.DropAsync(leader.Namespace!, "client0", ["in"]);
+        await NamespaceNetwork.DropAsync(leader.Namespace!, "peer0", ["in"], $"ip saddr {follower.Host}");
+        var during = await exporter.EventuallyAsync(
+            s => s.State(follower) == "no_leader" && s.State(leader) is "unresponsive" or "unreachable", "two members have failed");
+        await exporter.EventuallyAsync(
+            s => s.Attempts(third, "put") >= during.Attempts(third, "put") + 3 && s.Success(third, "put") == 1, "a later put succeeds");
+
+        var status = await exporter.GetPageAsync("/api/v1/status");
+        var report = await ExporterProcess.RunAsync(["report", "--url", $"http://127.0.0.1:{exporter.Port}", "-o", "json"]);
+        var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "-o", "json"]);
+        new[] { status, report.Output, check.Output }.Should()
+            .AllSatisfy(text => text.Should().Contain("has no leader").And.NotContain("are failing on all endpoints"));
+    }
+
     /// <summary>
     /// Without pre-vote, a member that loses its peers persists a new term. If that write hangs, the member never learns of a new leader.
     /// </summary>

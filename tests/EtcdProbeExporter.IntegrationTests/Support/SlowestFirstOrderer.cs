@@ -24,7 +24,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
     private static readonly string[] SlowTestClasses =
     [
         nameof(PromtoolVariantTests), nameof(PromtoolRuleTests), nameof(PagingScorecardTests), nameof(OpenShiftChartTests),
-        nameof(DemoTests), nameof(RunbookConnectionTests),
+        nameof(DemoTests), nameof(RunbookConnectionTests), nameof(RunbookSplitBrainTests),
         nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(AlertAgreementTests), nameof(RestoreTests),
         nameof(SecuredRecoveryTests), nameof(FaultTests), nameof(RunbookRemediationTests), nameof(RunbookRestoreTests),
         nameof(LongTermAlertingTests), nameof(SlowDiskTests), nameof(PersistentSlowDiskTests), nameof(MemberMetricsTests),

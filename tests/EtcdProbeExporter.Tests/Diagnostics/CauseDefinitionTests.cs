@@ -127,7 +127,7 @@ public sealed class CauseDefinitionTests
         var known = Definitions.Select(definition => definition.Name).Concat(EnumLabels.All<EndpointState>().Select(state => state.Label()))
             .Concat(EnumLabels.All<StallLocation>().Select(location => location.Label()))
             .Concat(["cluster", "otherwise", "not_probed", "learner_not_probed", "foreign_cluster", "behind", "permission_denied"])
-            .Concat(["discovered", "down_without_dns_record"])
+            .Concat(["discovered", "down_without_dns_record", "split_off_without_quorum"])
             .ToHashSet();
 
         AlertCatalog.All.Select(alert => alert.Name).Distinct().SelectMany(name => RunbookSteps.ForAlert(name).Steps)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.SplitBrain;
@@ -76,6 +77,9 @@ internal sealed record ClusterView
 
     public required MemberMismatch Mismatch { get; init; }
 
+    /// <summary>The members that have become a separate cluster, by the authority of their endpoint.</summary>
+    public ImmutableDictionary<string, SplitMember> SplitMembers { get; init; } = ImmutableDictionary<string, SplitMember>.Empty;
+
     /// <summary>
     /// How many more voting members can fail before writes stop. A negative value is the number of members missing for a quorum. Null if no
     /// member list is known or some voting member is not probed.
@@ -121,6 +125,13 @@ internal sealed record ClusterView
             ? member.Advertises(endpoint.Address.Authority)
             : member.ClientUrls.Any(url => url.EndsWith($"://{endpoint.Address.Authority}", StringComparison.OrdinalIgnoreCase));
     }
+
+    /// <summary>Returns the entry of <see cref="SplitMembers"/> for the endpoint, or null.</summary>
+    public SplitMember? FindSplitMember(EndpointSnapshot endpoint) =>
+        SplitMembers.IsEmpty ? null : SplitMembers.GetValueOrDefault(endpoint.Address.Authority);
+
+    /// <summary>Returns whether an entry of the member list stands for one of the <see cref="SplitMembers"/>.</summary>
+    public bool IsSplitOff(ClusterMember entry) => SplitMembers.Values.Any(split => split.IsListedAs(entry));
 
     /// <summary>Builds a view. The result depends only on the arguments.</summary>
     public static ClusterView Create(IReadOnlyList<EndpointHealth> endpoints, ClusterViewContext? context = null)

@@ -424,6 +424,8 @@ groups:
         action: look
         first_steps:
           suspected: "Wait 1 minute, because an election in progress may resolve this. If it does not, run etcd-probe-exporter check again. Do not restart or remove any member."
+          split_off: "Check whether {endpoint} was reassigned. If not, keep clients from writing to member {member}, keep every member's data, and compare both sides before you replace any member, as the runbook EtcdSplitBrain describes."
+          split_off_without_quorum: "Check whether member {member} was restored on purpose. If so, remove the lost members from the exporter's endpoints, or restart the exporter if it uses discovery. Otherwise, keep clients from writing to that member, and follow the runbook EtcdSplitBrain."
           otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
       # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
       - alert: EtcdConsistencyViolation
@@ -813,6 +815,7 @@ groups:
           down: "Start member {member} on node {node}: nothing is listening at {endpoint}. If it exits again, look up its last log lines in the runbook MemberWillNotStart."
           down_without_dns_record: "Start member {member} on node {node}: {endpoint} has no DNS record, as for a stopped pod. If the member is running, repair the record instead."
           down_after_disk_stall: "Repair or replace the disk of node {node}, then start member {member}. Its WAL was blocked before it went down; if the disk is healthy, check its log reader."
+          down_after_split: "Leave member {member} out of service and keep its data, because it last responded as part of a separate cluster. Follow the runbook EtcdSplitBrain."
           cut_from_clients: "Restore connectivity to {endpoint}: check firewalls, proxies and the open file limit of etcd. Do not restart member {member}; its peers still receive its messages."
           removed: "Correct the exporter's configuration only if the removal was intended: remove {endpoint}. If it was an accident, as by a pod's stop hook, add the member again (runbook MemberWillNotStart)."
           closed_to_new_clients: "Restore connectivity to {endpoint} for new connections. Check firewall rules, the connection tracking table on node {node}, and the open file limit."

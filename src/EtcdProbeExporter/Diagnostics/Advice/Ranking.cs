@@ -70,7 +70,7 @@ internal static class Ranking
     public static bool MakesQuorumWait(Finding fault, Finding degradation, ClusterState state)
     {
         var missingVoter = state.View.Voters?.FirstOrDefault(voter => IsMissing(voter.Endpoint) && voter.Endpoint!.Label == fault.Endpoint);
-        if (missingVoter is null || fault.IsExporterSide)
+        if (missingVoter is null || fault.IsExporterSide || SplitMemberCauses.IsOutOfService(fault.Cause))
         {
             return false;
         }
@@ -116,10 +116,16 @@ internal static class Ranking
 
     private static Urgency GetUrgency(Finding finding, FirstStep step, IReadOnlyList<Finding> findings, ClusterState state)
     {
-        // Rule 1: of all the evidence about data, the members that still hold the original data come first.
+        // Rule 1: of all the evidence about data, the members that still hold the original data come first, and then those that
+        // have split off.
         if (finding.Cause == MembershipCauses.InOriginalCluster)
         {
             return Urgency.DataAtRisk;
+        }
+
+        if (finding.Cause == SplitMemberCauses.SplitOff)
+        {
+            return Urgency.SplitMember;
         }
 
         // Rule 2: a problem that keeps failed members from coming back.
@@ -153,6 +159,7 @@ internal static class Ranking
         { IsClusterImpact: true, Level: Severity.Critical } => Urgency.UnexplainedOutage,
         { IsAlwaysConsequence: true } => Urgency.Consequence,
         { IsSlowness: true } => Urgency.Degradation,
+        _ when SplitMemberCauses.IsOutOfService(fault.Cause) => Urgency.StoppedSplitMember,
         { Cause.IsExporterSide: true } when MayAffectPeers(fault, state) => Urgency.RepairExporter,
         { Cause: { IsExporterSide: true } or { Target: RemediationTarget.Configuration } }
             when EndpointConditions.IsAnyMemberLeaderless(state) =>

@@ -65,7 +65,19 @@ internal static class StepAdvisor
 
         // The cause's own step is also in the runbook and must hold without any measurements, so a step that uses them is preferred.
         proposed ??= UndeterminedStep.Find(finding, cause, state, largestChange) ?? cause.StepTemplate;
-        return step.WithText(proposed, state) with { Runbook = cause.StepRunbook };
+        return step.WithText(proposed, state).ExceptSplitMembers(state.View) with { Runbook = cause.StepRunbook };
+    }
+
+    /// <summary>A step that starts whichever member is down must name those that stay down.</summary>
+    private static FirstStep ExceptSplitMembers(this FirstStep step, ClusterView view)
+    {
+        if (view.SplitMembers.IsEmpty || step.Cause is not { StartsMember: true, Action: RemediationAction.Investigate })
+        {
+            return step;
+        }
+
+        var addresses = DisplayFormat.JoinNames([.. view.SplitMembers.Keys.Order(StringComparer.Ordinal)]);
+        return step with { Text = $"{step.Text} Leave {addresses} out of service." };
     }
 
     /// <summary>Returns the step with the template as its text, and the placeholders filled in.</summary>

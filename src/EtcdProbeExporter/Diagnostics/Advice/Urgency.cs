@@ -6,6 +6,9 @@ internal enum Urgency
     /// <summary>Other steps could destroy the only copy of the data.</summary>
     DataAtRisk,
 
+    /// <summary>A member has become a separate cluster. Its finding names it, unlike that for the whole split brain.</summary>
+    SplitMember,
+
     /// <summary>The problem keeps failed members from coming back, so their own steps would not work.</summary>
     BlocksRecovery,
 
@@ -17,6 +20,9 @@ internal enum Urgency
 
     /// <summary>A fault whose step is to investigate or to wait.</summary>
     Investigate,
+
+    /// <summary>A member that had split off is out of service. It cannot be replaced until the other members work.</summary>
+    StoppedSplitMember,
 
     /// <summary>The cluster has no leader, and no other finding explains why.</summary>
     NoLeader,

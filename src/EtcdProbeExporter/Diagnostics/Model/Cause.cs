@@ -38,7 +38,7 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>The alerts, other than <see cref="Alert"/>, that give the step of this cause instead of their own.</summary>
     public IReadOnlyList<Alert> OtherAlerts { get; init; } = [];
 
-    /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
+    /// <summary>Whether the cause implies that the whole cluster accepts no writes, until a later put succeeds.</summary>
     public bool StopsWrites { get; init; }
 
     /// <summary>Whether an alert rule matches the name, so that the metric label must always keep it.</summary>

@@ -161,7 +161,8 @@ internal static class DisplayFormat
         GetOwnMemberName(endpoint, view) is { Length: > 0 } name ? $"{endpoint.Address.Label} ({name})" : endpoint.Address.Label;
 
     /// <summary>Returns the name of the member that last responded at the endpoint, or empty if it is unknown.</summary>
-    public static string GetMemberName(EndpointSnapshot endpoint, ClusterView view) => view.FindMember(endpoint)?.Name ?? "";
+    public static string GetMemberName(EndpointSnapshot endpoint, ClusterView view) =>
+        view.FindSplitMember(endpoint)?.Member.Name ?? view.FindMember(endpoint)?.Name ?? "";
 
     /// <summary>Returns the name of the endpoint's member, or empty if it is unknown or another member has the same name.</summary>
     public static string GetUniqueMemberName(EndpointSnapshot endpoint, ClusterView view)

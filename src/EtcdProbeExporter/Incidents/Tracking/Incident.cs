@@ -71,6 +71,10 @@ internal sealed record Incident
     [Description("Number of events dropped from the middle of a long timeline.")]
     public int EventsLeftOut { get; init; }
 
+    [Description("True if an ongoing fault would stop all writes, but a probe write has succeeded since it began. Otherwise absent.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WritesSucceed { get; init; }
+
     /// <summary>Whether the last successful write may predate the loss of quorum. It is not written to the journal or the API.</summary>
     internal bool IsQuorumInDoubt { get; init; }
 

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Checks.Consensus;
 using EtcdProbeExporter.Diagnostics.Model;
@@ -143,7 +144,23 @@ internal static class IncidentFactory
         MemberMetrics = WorstMetricsAccumulator.Update(incident, diagnosis.State),
         Thresholds = diagnosis.Thresholds.Overrides.Count > 0 ? diagnosis.Thresholds.Overrides : null,
         WhatChanged = AddChangeSummary(incident.WhatChanged, diagnosis.Changes ?? FindLateChanges(incident, diagnosis)),
+        WritesSucceed = !incident.IsQuorumInDoubt && HasWrittenDespiteFaults(diagnosis),
     };
+
+    /// <summary>Whether a put contradicts the findings that imply an outage. Those rest on samples, which can be an interval old.</summary>
+    private static bool HasWrittenDespiteFaults(Diagnosis diagnosis)
+    {
+        var outages = diagnosis.Findings.Where(finding => finding is { IsFault: true, Cause.StopsWrites: true }).ToList();
+        if (outages.Count == 0)
+        {
+            return false;
+        }
+
+        // What a one-off check finds began before its first put.
+        var state = diagnosis.State;
+        var began = state.IsSingleCheck ? Instant.Origin : state.Probes.TakenAt - outages.Min(finding => finding.Age);
+        return state.Probes.HasWrittenSince(began);
+    }
 
     /// <summary>Returns the latest state of a comparison that the incident already has, although its problem is over.</summary>
     private static ChangeSummary? FindLateChanges(Incident incident, Diagnosis diagnosis) =>

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Diagnostics.Checks.Disk;
 using EtcdProbeExporter.Diagnostics.Checks.Exporter;
+using EtcdProbeExporter.Diagnostics.Checks.Membership;
 using EtcdProbeExporter.Diagnostics.Model;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents.Timeline;
@@ -203,7 +204,7 @@ internal static class IncidentHeadline
 
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
         var isExporterSide = cause.Kind is CauseKind.ExporterSide or CauseKind.BehindProxy;
-        var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
+        var writesStopped = isOngoing && !incident.WritesSucceed && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
         var failing = incident.Faults.Where(f => f.Until is null && EndpointStateTraits.FailsWritesIn(f.State))
             .Select(f => f.Endpoint).ToHashSet();
         var outages = isOngoing ? cost.Endpoints : cost.GetEndpointOutages();
@@ -235,6 +236,12 @@ internal static class IncidentHeadline
         if (writesStopped)
         {
             return [$"{writes} are failing on all endpoints"];
+        }
+
+        // "Still writable" would read as if clients could go on writing.
+        if (isOngoing && cause == SplitMemberCauses.SplitOff)
+        {
+            return ["Clients may be writing to both sides"];
         }
 
         if (incident.Faults.Any(f => f.Definition.StopsWrites)) // No probe was sent during the outage.

@@ -32,6 +32,7 @@ internal static class FaultScenarios
             Fault = WithNamespaces,
             PrepareAsync = run => SetFsyncs(run, 200, 200, 200),
         },
+        new("leader-cut-off-from-one-site", 55, CutOffLeaderAsync) { LeadSeconds = 15, HasLoad = false, Fault = WithNamespaces },
         new("shared-metrics-url-and-freeze", 60, run => run.Members[2].FreezeAsync()) { HasLoad = false, PrepareAsync = ShareMetricsUrl },
         new("shared-metrics-url-and-kill", 60, run => run.Members[2].KillAsync()) { HasLoad = false, PrepareAsync = ShareMetricsUrl },
         new("steady-40ms-fsyncs", 150, run => SetFsyncs(run, MildFsyncMs, MildFsyncMs, MildFsyncMs)),
@@ -85,6 +86,13 @@ internal static class FaultScenarios
         {
             await NamespaceNetwork.PartitionAsync(member.Namespace!);
         }
+    }
+
+    /// <summary>The exporter and m2 share a site, which loses its link to the leader's. All of them still reach m1.</summary>
+    private static async Task CutOffLeaderAsync(DiagnosisRun run)
+    {
+        await NamespaceNetwork.DropAsync(run.Members[0].Namespace!, "client0", ["in"]);
+        await NamespaceNetwork.DropAsync(run.Members[0].Namespace!, "peer0", ["in"], $"ip saddr {run.Members[2].Host}");
     }
 
     /// <summary>Puts m2 100 ms from the exporter.</summary>

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.FaultInjection.Exporters;
+using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
 using EtcdProbeExporter.Incidents.Timeline;
 using static EtcdProbeExporter.Tests.Diagnostics.Scorecard.Replay;
@@ -40,6 +42,11 @@ internal sealed partial record Expectation(Func<Replay, string?> FindViolation)
     public static Expectation AgreesOnTheCause { get; } = Always(
         "the first step addresses the cause of the incident",
         e => e.Diagnosis.MostUrgent is not { IsFault: true } || e.Format(e.Report.Incident!.Cause) == e.Step);
+
+    /// <inheritdoc cref="HeadlineChecker"/>
+    public static Expectation HeadlineAgreesWithWrites { get; } = new(replay =>
+        HeadlineChecker.Check(replay.Evaluations.Select(e => HeadlineSample.FromReport(TimeSpan.FromSeconds(e.Time), e.Report)))
+            .Select(wrong => wrong.ToString()).FirstOrDefault());
 
     /// <summary>While a resource is blamed for a fault, the comparison never says that no signal moved.</summary>
     public static Expectation BlameAgreesWithChanges { get; } = Always(

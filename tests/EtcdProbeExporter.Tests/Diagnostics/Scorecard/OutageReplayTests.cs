@@ -1,3 +1,4 @@
+using EtcdProbeExporter.FaultInjection.GroundTruth;
 using EtcdProbeExporter.FaultInjection.Recorder.Diagnoses;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.SplitBrain;
@@ -41,6 +42,18 @@ public sealed class OutageReplayTests
             select follower.WriteStalls.FindCurrent(follower, report.State.Probes.TakenAt, isClusterWritable: true);
 
         stalls.Select(stall => stall?.Kind).Distinct().Should().Equal(expected);
+    }
+
+    /// <summary>The quorum is gone although the cluster still counts as writable, and one member's status still names a leader.</summary>
+    [Theory]
+    [InlineData("partition-on-slow-disks")]
+    [InlineData("two-members-killed")]
+    public void Outage_is_in_the_headline_as_soon_as_a_member_has_no_leader_and_no_quorum_names_one(string scenario)
+    {
+        var leaderless = InputReplay.Run(InputRecording.Load(scenario)).FindAll(report =>
+            report.State.View.HasLeader != true && report.State.Endpoints.Any(endpoint => endpoint.State == EndpointState.NoLeader));
+
+        leaderless.Should().NotBeEmpty().And.OnlyContain(report => HeadlineChecker.ClaimsOutage(report.Incident!.Sentence));
     }
 
     [Fact]

@@ -11,6 +11,7 @@ internal sealed record ScorecardRow(string Scenario, params Expectation[] Expect
     public IEnumerable<string> FindViolations(Replay replay) => Expectations
         .Append(Expectation.BlamesOnly(Degradation))
         .Append(Expectation.AgreesOnTheCause)
+        .Append(Expectation.HeadlineAgreesWithWrites)
         .Append(Expectation.PairsLeaderAndTerm)
         .Select(expectation => expectation.FindViolation(replay))
         .OfType<string>();

@@ -23,7 +23,8 @@ internal static class AvailabilityFindings
             yield return Finding.CreateFault(ClusterCauses.CommitStalled, null, nothingCommitted);
         }
 
-        if (put is { Succeeded: false } write)
+        // The cluster probe keeps a failure until its next tick. The exporter's user may be denied only that probe's key.
+        if (put is { } write && (write.IsExporterSpecific || !state.Probes.HasWrittenSince(write.EndedAt)))
         {
             yield return Finding.CreateFault(
                 ClusterCauses.WritesFailing, null, "writes fail on all endpoints", DisplayFormat.FormatFailure(write));

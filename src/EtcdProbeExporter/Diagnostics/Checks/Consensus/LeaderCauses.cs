@@ -41,7 +41,7 @@ internal static class LeaderCauses
         ShortText = "leader changed",
         State = EndpointState.NoLeader,
         Specificity = Specificity.Consequence,
-        Condition = static (endpoint, cluster) => cluster.View.HasLeader == true && HasRegainedLeader(endpoint),
+        Condition = static (endpoint, cluster) => HasClusterLeader(cluster) && HasRegainedLeader(endpoint),
         Symptom = SymptomKind.Failure,
     };
 
@@ -52,7 +52,7 @@ internal static class LeaderCauses
         PastTense = "had no leader",
         State = EndpointState.NoLeader,
         Specificity = Specificity.Vague,
-        Condition = static (_, cluster) => cluster.View.HasLeader == true,
+        Condition = static (_, cluster) => HasClusterLeader(cluster),
         Symptom = SymptomKind.Failure,
         OtherAlerts = [AlertCatalog.EndpointDown],
     };
@@ -67,6 +67,13 @@ internal static class LeaderCauses
         StopsWrites = true,
         StartsMember = true,
     };
+
+    /// <summary>
+    /// Whether the cluster has a leader, even if the exporter cannot reach it. Writes from before the members failed do not show that, and
+    /// would delay the report of an outage.
+    /// </summary>
+    private static bool HasClusterLeader(ClusterState cluster) =>
+        cluster.View.HasLeader ?? (cluster.View.HasEffectiveLeader && !QuorumMessages.IsQuorumInDoubt(cluster));
 
     /// <summary>
     /// Whether the member has reported a leader, or served a request that needs one, since it last reported having none. A "leader changed"

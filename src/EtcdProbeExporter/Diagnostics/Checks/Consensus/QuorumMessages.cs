@@ -34,12 +34,13 @@ internal static class QuorumMessages
         var count = $"{responding} of {voters.Count} voting members {verb}, and quorum requires {quorum}";
         var waiting = voters.Where(v => v.IsWaitingForQuorum).Select(v => v.DisplayName).Order(StringComparer.Ordinal).ToList();
         var needed = quorum - responding - waiting.Count;
-        if (needed <= 0)
+        var canReturn = GetMissingVoters(state).Where(v => !v.IsWaitingForQuorum && !view.IsSplitOff(v.Member));
+        var absent = Describe(canReturn, state, findCause).ToList();
+        if (needed <= 0 || absent.Count < needed)
         {
             return $"{count}. Check {anyMissing}";
         }
 
-        var absent = Describe(GetMissingVoters(state).Where(v => !v.IsWaitingForQuorum), state, findCause);
         var choice = needed == 1 ? string.Join(" or ", absent) : $"{needed} of {string.Join(", ", absent)}";
         var running = waiting.Count > 0 ? $". Already started: {string.Join(", ", waiting)}" : "";
         return $"{count}{running}. Bring back {choice}";
@@ -65,7 +66,8 @@ internal static class QuorumMessages
     /// </summary>
     public static bool IsQuorumInDoubt(ClusterState state)
     {
-        if (state.View.Voters is not { } voters)
+        // A one-off check sends all of its requests at about the same time, so their order says nothing about the failure.
+        if (state.View.Voters is not { } voters || state is { IsSingleCheck: true, Probes.IsWritable: true })
         {
             return false;
         }

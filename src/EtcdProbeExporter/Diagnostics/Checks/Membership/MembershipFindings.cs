@@ -13,20 +13,23 @@ internal static class MembershipFindings
 {
     private const int MaxListedNames = 12;
 
+    /// <summary>A member that has split off has its own finding, and no step here may add or start it.</summary>
     public static IEnumerable<Finding> CheckMembership(ClusterState state)
     {
         var view = state.View;
         var mismatch = view.Mismatch;
 
         // Discovery removes its own outdated and duplicate endpoints.
-        var configured = state.Endpoints.Where(e => e.Probes.Source == EndpointSource.Configured).Select(e => e.Label);
+        var configured = state.Endpoints
+            .Where(e => e.Probes.Source == EndpointSource.Configured && view.FindSplitMember(e.Probes) is null)
+            .Select(e => e.Label);
         foreach (var endpoint in mismatch.NotInMemberList.Intersect(configured))
         {
             yield return Finding.Create(MembershipCauses.NotInMemberList, null,
                 $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
         }
 
-        foreach (var member in view.MemberList?.Where(m => m.NeverStarted) ?? [])
+        foreach (var member in view.MemberList?.Where(m => m.NeverStarted && !view.IsSplitOff(m)) ?? [])
         {
             var role = member.IsLearner ? "learner" : "member";
 
@@ -60,9 +63,13 @@ internal static class MembershipFindings
     public static IEnumerable<Finding> CheckUnprobed(ClusterState state)
     {
         var mismatch = state.View.Mismatch;
+
+        // The endpoint of a member that has split off is probed, although it no longer counts for this cluster.
+        var splitOff = state.View.Voters?.Where(voter => state.View.IsSplitOff(voter.Member)).Select(voter => voter.DisplayName);
+        var notProbed = mismatch.NotProbed.Except(splitOff ?? []).ToList();
         if (state.DiscoveryProblem is { } problem)
         {
-            List<string> names = [.. mismatch.NotProbed, .. mismatch.LearnerNotProbed];
+            List<string> names = [.. notProbed, .. mismatch.LearnerNotProbed];
             var note = names.Count > 0
                 ? Create($"discovery cannot probe every member (not probed: {FormatNames(names)})")
                 : Finding.CreateNote(AlertCatalog.MemberListMismatch, null, "discovery cannot probe every member");
@@ -70,9 +77,9 @@ internal static class MembershipFindings
             yield break;
         }
 
-        if (mismatch.NotProbed.Count > 0)
+        if (notProbed.Count > 0)
         {
-            yield return Create($"members that are in the member list but are not probed: {FormatNames(mismatch.NotProbed)}");
+            yield return Create($"members that are in the member list but are not probed: {FormatNames(notProbed)}");
         }
 
         if (mismatch.LearnerNotProbed.Count > 0)

@@ -1,0 +1,248 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+using static EtcdProbeExporter.Tests.Diagnostics.TestEndpoints;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Checks.Membership;
+
+/// <summary>In most tests, m3 becomes a separate cluster, in which its member ID is 9.</summary>
+public sealed class SplitMemberTests
+{
+    private const ulong OtherClusterId = 0xbad;
+
+    private static readonly ClusterMember[] Advertised =
+        [.. TestMembers.MemberList(3).Select(member => member with { PeerUrls = [$"http://{member.Name}:2380"] })];
+
+    private static readonly ClusterMember[] Unadvertised =
+        [.. Advertised.Select(member => member with { ClientUrls = [$"http://internal-{member.Name}:2379"] })];
+
+    private static readonly ClusterMember AddedAgain = new(33, "", [], IsLearner: false) { PeerUrls = Advertised[2].PeerUrls };
+
+    private readonly DiagnosisSequence _diagnoses = new();
+    private ClusterEvaluator _evaluator = new(TimeSpan.FromSeconds(3));
+    private IReadOnlyList<ClusterMember> _members = Advertised;
+    private ulong _clusterId = TestMembers.ClusterId;
+    private int _second = 10;
+
+    private static EndpointSnapshot Separate =>
+        TestClusters.CreateEndpoint(3, TestMembers.Status(9, 9, cluster: OtherClusterId)) with
+        {
+            Kind = EndpointKind.Member,
+            LastMemberId = 9,
+            Members = [Advertised[2] with { Id = 9 }],
+        };
+
+    private static EndpointSnapshot Stopped => Refusing(3) with { LastMemberId = 9 };
+
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void Member_that_was_seen_at_the_address_or_advertises_it_is_named_as_a_split_brain(bool wasSeen, bool isAdvertised)
+    {
+        _members = isAdvertised ? Advertised : Unadvertised;
+        if (wasSeen)
+        {
+            Diagnose(Member(1), Member(2), Member(3));
+        }
+
+        var diagnosis = Diagnose(Member(1), Member(2), Separate);
+
+        FormatStep(diagnosis).Should().Be("split_off m3");
+        diagnosis.MostUrgent!.Runbook.Should().Be("EtcdSplitBrain");
+        ExplainedAlerts.FindStep(diagnosis, AlertCatalog.SplitBrainPage, "").Should().BeSameAs(diagnosis.FirstStep);
+        new ClusterReport(diagnosis).Headline.Should().Mention("m3", "split brain").And.NotContainAny("writable", "succeed");
+        diagnosis.Findings.Should().NotContain(finding => finding.Text.Contains("not probed"));
+    }
+
+    [Fact]
+    public void Address_that_never_belonged_to_a_member_is_still_to_be_corrected()
+    {
+        _members = Unadvertised;
+
+        Diagnose(Member(1), Member(2), Separate).FirstStep!.Text.Should().StartWith("Correct the address");
+    }
+
+    [Fact]
+    public void Address_of_a_member_that_responds_elsewhere_is_still_to_be_corrected()
+    {
+        Diagnose(Member(1), Member(2), Member(3));
+        var moved = Member(3) with { Address = Running(4).Address };
+
+        Diagnose(Member(1), Member(2), Separate, moved).FirstStep!.Text.Should().StartWith("Correct the address");
+    }
+
+    [Fact]
+    public void Address_of_a_removed_member_is_still_to_be_corrected()
+    {
+        Diagnose(Member(1), Member(2), Member(3));
+        _members = Advertised[..2];
+
+        Diagnose(Member(1), Member(2), Separate).FirstStep!.Text.Should().StartWith("Correct the address");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Load_balancer_is_never_taken_for_the_member_that_it_last_reached(bool isAdvertisedByAll)
+    {
+        _members = isAdvertisedByAll ? [.. Advertised.Select(member => member with { ClientUrls = ["http://m3:2379"] })] : Unadvertised;
+        var kind = isAdvertisedByAll ? EndpointKind.Member : EndpointKind.Gateway;
+        Diagnose(Member(1), Member(2), Member(3) with { Kind = kind });
+
+        Diagnose(Member(1), Member(2), Separate with { Kind = kind }).FirstStep!.Cause.Name.Should().Be("foreign");
+    }
+
+    /// <summary>m1 and m2 have lost their data. Their new list lacks m3, and the exporter has never seen the original cluster.</summary>
+    [Fact]
+    public void Only_member_with_the_data_is_not_called_a_wrong_address_without_history()
+    {
+        _members = Advertised[..2];
+
+        FormatStep(Diagnose(Member(1), Member(2), Separate with { Members = [.. Advertised[..2], Advertised[2] with { Id = 9 }] })).Should()
+            .Be("split_off m3");
+    }
+
+    [Theory]
+    [InlineData(FailureReason.Connect)]
+    [InlineData(FailureReason.Timeout)]
+    internal void No_step_starts_the_member_once_it_stops_responding(FailureReason reason)
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        var silent = reason == FailureReason.Connect ? Stopped : Failing(3, reason, null) with { LastMemberId = 9 };
+
+        var diagnosis = Diagnose(Member(1), Member(2), silent);
+
+        FormatStep(diagnosis).Should().Be("down_after_split m3");
+        diagnosis.Steps.Values.Should().NotContain(step => step.Cause.StartsMember);
+    }
+
+    [Fact]
+    public void No_step_starts_the_stopped_member_of_the_original_cluster()
+    {
+        _members = Unadvertised;
+        Diagnose(Member(1), Member(2), Member(3));
+        var original = Member(3);
+        _clusterId = OtherClusterId;
+        _members = Unadvertised[..2];
+
+        Diagnose(Member(1), Member(2), original).FirstStep!.Cause.Name.Should().Be("original_cluster");
+        FormatStep(Diagnose(Member(1), Member(2), Refusing(3))).Should().Be("down_after_split m3");
+    }
+
+    [Fact]
+    public void Second_member_that_goes_down_is_started_and_the_stopped_one_is_not()
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        Diagnose(Member(1), Member(2), Refusing(3));
+
+        var diagnosis = Diagnose(Member(1, leader: 0), Refusing(2), Refusing(3));
+
+        diagnosis.FirstStep!.Text.Should().StartWith("Start member m2");
+        diagnosis.Findings.Should().Contain(finding => finding.Evidence.EndsWith("Bring back m2 (down)"));
+        diagnosis.FindFaultStepText(diagnosis.State.Endpoints[0]).Should().EndWith("Leave m3:2379 out of service.");
+    }
+
+    [Fact]
+    public void Second_member_that_fails_without_a_known_cause_comes_first_too()
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        Diagnose(Member(1), Member(2), Stopped);
+
+        FormatStep(Diagnose(Member(1, leader: 0), Failing(2, FailureReason.Timeout, null), Stopped)).Should().Be("silent m2");
+    }
+
+    [Fact]
+    public void Member_may_be_started_once_it_is_added_again()
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        _members = Advertised[..2];
+        FormatStep(Diagnose(Member(1), Member(2), Stopped)).Should().Be("down_after_split m3");
+
+        _members = [.. Advertised[..2], AddedAgain];
+
+        Diagnose(Member(1), Member(2), Stopped).FirstStep!.Action.Should().Be(RemediationAction.Start);
+    }
+
+    /// <summary>The replacement was started with settings that made it bootstrap its own cluster.</summary>
+    [Fact]
+    public void Member_that_was_added_before_it_split_off_is_not_started()
+    {
+        Diagnose(Member(1), Member(2), Member(3));
+        _members = [.. Advertised[..2], AddedAgain];
+        FormatStep(Diagnose(Member(1), Member(2), Separate)).Should().Be("split_off m3");
+
+        var diagnosis = Diagnose(Member(1), Member(2), Stopped);
+
+        FormatStep(diagnosis).Should().Be("down_after_split m3");
+        diagnosis.Steps.Values.Should().NotContain(step => step.Cause.StartsMember);
+    }
+
+    [Fact]
+    public void Member_that_has_responded_with_the_right_ID_is_started_as_usual()
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        Diagnose(Member(1), Member(2), Member(3));
+
+        FormatStep(Diagnose(Member(1), Member(2), Refusing(3))).Should().Be("down m3");
+    }
+
+    [Fact]
+    public void Stopped_member_is_started_if_the_others_have_joined_its_cluster()
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        _clusterId = OtherClusterId;
+
+        FormatStep(Diagnose(Member(1), Member(2), Refusing(3))).Should().Be("down m3");
+    }
+
+    [Fact]
+    public void Reload_does_not_forget_the_stopped_member()
+    {
+        var before = Diagnose(Member(1), Member(2), Separate).State;
+        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
+        _evaluator.ContinueFrom(before);
+
+        FormatStep(Diagnose(Member(1), Member(2), Refusing(3, hasWorked: false))).Should().Be("down_after_split m3");
+    }
+
+    [Theory]
+    [InlineData(true, "restored on purpose")]
+    [InlineData(false, "reassigned")]
+    public void Step_asks_about_a_restore_only_if_the_others_are_gone_and_not_during_an_election(bool areGone, string question)
+    {
+        Diagnose(Member(1), Member(2), Member(3));
+        EndpointSnapshot[] others = areGone ? [Refusing(1), Refusing(2)] : [Member(1, leader: 0), Member(2, leader: 0)];
+
+        Diagnose([.. others, Separate]).FirstStep!.Text.Split(". ")[0].Should().Contain(question);
+    }
+
+    [Fact]
+    public void Put_that_was_refused_before_the_cluster_ID_changed_does_not_make_the_member_foreign()
+    {
+        var refused = TestClusters.CreateEndpoint(3, TestMembers.Status(3, 1), 3, (ProbeOperation.Put, FailureReason.ClusterMismatch, "no"));
+
+        Diagnose(Member(1), Member(2), refused).State.Endpoints[2].State.Should().Be(EndpointState.Healthy);
+    }
+
+    private static string FormatStep(Diagnosis diagnosis) => $"{diagnosis.FirstStep?.Cause.Name} {diagnosis.FirstStep?.Member}";
+
+    private EndpointSnapshot Member(int number, ulong leader = 1) =>
+        TestClusters.CreateEndpoint(number, TestMembers.Status((ulong)number, leader, cluster: _clusterId)) with
+        {
+            Kind = EndpointKind.Member,
+            Members = _members,
+        };
+
+    private Diagnosis Diagnose(params EndpointSnapshot[] endpoints)
+    {
+        var now = At(++_second);
+        var isWritable = endpoints.Any(endpoint => endpoint.Status is { HasLeader: true } status && status.ClusterId == _clusterId);
+        var probes = TestClusters.CreateSnapshot(endpoints, isWritable, isWritable ? null : FailureReason.Timeout);
+        return _diagnoses.Next(_evaluator.Evaluate(probes with { ClusterId = _clusterId, TakenAt = now }, now));
+    }
+}
