@@ -39,6 +39,7 @@ public sealed class ForeignClusterTests
         (await other.EtcdctlAsync(["get", "--prefix", "/etcd-probe", "--keys-only"])).Trim().Should().BeEmpty();
     }
 
+    /// <summary>With the default interval, some evaluation sees the put as the endpoint's newest result.</summary>
     [EtcdTheory]
     [InlineData("unreachable")]
     [InlineData("unresponsive")]
@@ -48,13 +49,13 @@ public sealed class ForeignClusterTests
         await using var other = await EtcdCluster.StartAsync(1);
         var foreign = other.Members[0];
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "2s"]);
+            ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}"]);
         await exporter.EventuallyAsync(s => s.Failures(foreign, "put", "cluster_mismatch") > 0, "a put is refused");
 
         await (state == "unreachable" ? foreign.KillAsync() : foreign.FreezeAsync());
         var down = await exporter.EventuallyAsync(s => s.State(foreign) == state, $"the endpoint is {state}");
         await using var recorder = ScrapeRecorder.Start(exporter);
-        await exporter.EventuallyAsync(s => s.Attempts(foreign, "put") >= down.Attempts(foreign, "put") + 5, "five more puts are attempted");
+        await exporter.EventuallyAsync(s => s.Attempts(foreign, "put") >= down.Attempts(foreign, "put") + 2, "two more puts begin");
 
         recorder.GetStates(foreign).Should().NotBeEmpty().And.NotContain("foreign");
     }
