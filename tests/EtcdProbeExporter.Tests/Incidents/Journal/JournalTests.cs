@@ -33,6 +33,7 @@ public sealed class JournalTests : IDisposable
     [InlineData("cf3bfcec", true)]
     [InlineData("a98f0ecb", true)]
     [InlineData("028f8d87", true)]
+    [InlineData("faecfd2a", true)]
     public async Task Journal_from_an_earlier_release_opens_and_round_trips_unchanged(string revision, bool hasEnded, int events = 5)
     {
         var fixtures = Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Incidents/Journal/Fixtures");
