@@ -76,11 +76,9 @@ internal static class ClusterSection
                 html.Add($"<pre>{command}</pre>\n");
             }
 
-            if (step.Runbook is { } runbook)
-            {
-                var path = RunbookLink.GetPath(runbook, report.Name, step.Endpoint);
-                html.Add($"<p><a href=\"{path}\">{runbook} runbook</a></p>\n");
-            }
+            var runbook = step.Runbook ?? step.Cause.Alert.Name;
+            var path = RunbookLink.GetPath(runbook, report.Name, step.Endpoint);
+            html.Add($"<p><a href=\"{path}\">{runbook} runbook</a></p>\n");
         }
         else if (diagnosis.IsHealthy)
         {

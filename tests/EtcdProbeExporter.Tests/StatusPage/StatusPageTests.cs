@@ -202,6 +202,11 @@ public sealed class StatusPageTests
     }
 
     [Fact]
+    public void First_step_links_to_the_runbook_of_its_alert() =>
+        RenderPage(TestClusters.CreateReport(TestClusters.HungLeader())).Split("First step:")[1].Split("</div>")[0].Should()
+            .Contain("<a href=\"runbooks/EtcdEndpointWriteStalled?cluster=prod&amp;endpoint=m1%3A2379\">");
+
+    [Fact]
     public void First_step_for_an_unresponsive_member_links_to_the_startup_runbook()
     {
         var endpoints = TestClusters.Healthy().Probes.Endpoints;
