@@ -26,6 +26,14 @@ internal sealed class RunbookContextResolver(
     /// <summary>The settings that are not loaded. Either may hold the password, for which etcdctl can prompt.</summary>
     private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
 
+    /// <summary>
+    /// Whether <c>--cluster</c> selects a cluster that the configuration file defines. The shell's variables may then belong to another
+    /// cluster, as after an earlier paste. A cluster with the default name can also be one that those variables define.
+    /// </summary>
+    private bool SelectsClusterFromFile =>
+        exporter is null && clusterName is not null && clusterName != ClusterConfiguration.Default.Name
+        && context.Flags.ContainsKey(ConfigurationFile.Location.Flag!);
+
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
     public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
     {
@@ -93,7 +101,7 @@ internal sealed class RunbookContextResolver(
         var flags = context.Flags.Where(flag => !SecretSettings.Any(secret => secret.Flag == flag.Key)).ToDictionary();
         var loader = new ConfigurationLoader(
             flags,
-            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : context.Environment.GetVariable(name),
+            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : GetVariable(name),
             context.Environment.ReadFile)
         {
             SkipsPem = true,
@@ -113,7 +121,9 @@ internal sealed class RunbookContextResolver(
     private bool IsSet(Setting setting) => GetValues(setting).Any();
 
     private IEnumerable<string> GetValues(Setting setting) =>
-        CommandLineSettings.GetValues(setting, context.Flags, context.Environment.GetVariable).Select(value => value.Text);
+        CommandLineSettings.GetValues(setting, context.Flags, GetVariable).Select(value => value.Text);
+
+    private string? GetVariable(string name) => SelectsClusterFromFile ? null : context.Environment.GetVariable(name);
 
     /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
     private async Task<RunbookContext?> FetchFromExporterAsync(

@@ -11,6 +11,8 @@ namespace EtcdProbeExporter.Runbooks;
 /// <param name="query">The query string to keep in links to other runbooks.</param>
 internal sealed partial class RunbookHtmlWriter(HtmlBuilder html, RunbookSubstitutions values, string query)
 {
+    private bool _hasRequestedMembers;
+
     public void WriteBlocks(IEnumerable<Block> blocks)
     {
         foreach (var block in blocks)
@@ -32,6 +34,7 @@ internal sealed partial class RunbookHtmlWriter(HtmlBuilder html, RunbookSubstit
                     break;
                 case CodeBlock code:
                     var lines = code.GetCommands();
+                    RequestMembers(lines);
                     WriteCommands(lines.SelectMany(values.ExpandCommand), CommandBlock.IsScript(lines));
                     break;
                 case Table table:
@@ -62,6 +65,18 @@ internal sealed partial class RunbookHtmlWriter(HtmlBuilder html, RunbookSubstit
         }
 
         html.AddLiteral(list.IsOrdered ? "</ol>\n" : "</ul>\n");
+    }
+
+    /// <summary>Asks for the cluster's members above the first block that needs them.</summary>
+    private void RequestMembers(string[] lines)
+    {
+        if (_hasRequestedMembers || values.FindMemberList(lines) is not { } members)
+        {
+            return;
+        }
+
+        _hasRequestedMembers = true;
+        html.Add($"<p class=\"request\">{members.Request} <code>{members.Assignment}</code></p>\n");
     }
 
     /// <summary>Writes commands that can be copied individually or together. A script can only be copied as a whole.</summary>

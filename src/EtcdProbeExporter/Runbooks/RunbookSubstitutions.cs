@@ -8,7 +8,8 @@ namespace EtcdProbeExporter.Runbooks;
 /// <summary>
 /// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands,
 /// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need
-/// it fail.
+/// it fail. The endpoints of a known cluster are the exception, because etcdctl would then reach whichever cluster the shell has selected.
+/// The reader lists them in a <see cref="MemberListVariable"/>.
 /// </summary>
 internal sealed partial class RunbookSubstitutions
 {
@@ -37,6 +38,9 @@ internal sealed partial class RunbookSubstitutions
     /// <summary>The shell-quoted values for commands, keyed by variable name.</summary>
     private readonly Dictionary<string, string> _variables = [];
 
+    /// <summary>The variable that replaces the endpoints, or null if they are filled in or the cluster is unknown.</summary>
+    private readonly MemberListVariable? _memberList;
+
     public RunbookSubstitutions(RunbookContext context)
     {
         Context = context;
@@ -59,6 +63,11 @@ internal sealed partial class RunbookSubstitutions
             SetVariable("NODE", affected.Member.Length > 0 ? affected.Member : null); // kubeadm names each member after its node.
             SetVariable("HOST", affected.Node);
             SetVariable(MetricsVariable, affected.Metrics);
+        }
+
+        if (context.Cluster is { } cluster && !_variables.ContainsKey(EndpointsVariable))
+        {
+            _memberList = new MemberListVariable(cluster, context.Exporter ?? context.One);
         }
     }
 
@@ -91,9 +100,11 @@ internal sealed partial class RunbookSubstitutions
             return [AdaptToSocket(PrepareCommand(line))];
         }
 
-        var filled = FillInExport(line);
-        return line.Contains(EndpointsVariable, StringComparison.Ordinal) ? [filled, .. GetCredentialLines()] : [filled];
+        return IsEndpointsLine(line) ? [_memberList?.EndpointsLine ?? FillInExport(line), .. GetCredentialLines()] : [FillInExport(line)];
     }
+
+    /// <summary>Returns the variable that the reader must set before pasting these commands, or null if there is none.</summary>
+    public MemberListVariable? FindMemberList(IEnumerable<string> lines) => lines.Any(IsEndpointsLine) ? _memberList : null;
 
     /// <summary>Substitutes values into inline code. An unknown value is left blank for the reader to type.</summary>
     public string ExpandInlineCode(string text)
@@ -109,6 +120,8 @@ internal sealed partial class RunbookSubstitutions
 
         return ExpandCommand(text).First();
     }
+
+    private static bool IsEndpointsLine(string line) => line.StartsWith($"export {EndpointsVariable}=", StringComparison.Ordinal);
 
     private string FillInExport(string line)
     {
@@ -171,11 +184,14 @@ internal sealed partial class RunbookSubstitutions
 
     private IEnumerable<string> GetCredentialLines()
     {
-        var paths = TlsFiles.Where(file => Shell.Quote(file.Path) is not null).Select(file => $"{file.Variable}={Shell.Quote(file.Path)}")
-            .ToList();
-        if (paths.Count > 0)
+        var files = TlsFiles.Select(file => (file.Variable, Path: Shell.Quote(file.Path))).Where(file => file.Path is not null).ToList();
+        if (files.Count > 0)
         {
-            yield return $"export {string.Join(' ', paths)}{(Context.HasForeignPaths ? "     # paths on the exporter's host" : "")}";
+            // The reader may be on another host, or lack the permission, and then keeps their own certificates.
+            var areReadable = string.Join(" && ", files.Select(file => $"[ -r {file.Path} ]"));
+            var assignments = string.Join(' ', files.Select(file => $"{file.Variable}={file.Path}"));
+            var comment = Context.HasForeignPaths ? "     # paths on the exporter's host" : "";
+            yield return $"if {areReadable}; then export {assignments}; fi{comment}";
         }
 
         if (Context.InsecureSkipVerify && IsTls)

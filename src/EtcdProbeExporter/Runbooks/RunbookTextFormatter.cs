@@ -20,6 +20,7 @@ internal sealed class RunbookTextFormatter
     private readonly Runbook _runbook;
     private readonly RunbookSubstitutions _values;
     private readonly int _width;
+    private bool _hasRequestedMembers;
 
     private RunbookTextFormatter(Runbook runbook, RunbookSubstitutions values, int width)
     {
@@ -85,8 +86,10 @@ internal sealed class RunbookTextFormatter
                 AppendText(new string('-', Math.Clamp(_width - 2, 0, heading.Length)), "  ");
                 break;
             case CodeBlock code:
-                // The shell recognizes the end of a here-document only at the start of a line.
                 var lines = code.GetCommands();
+                RequestMembers(lines);
+
+                // The shell recognizes the end of a here-document only at the start of a line.
                 var indent = lines.Any(CommandBlock.StartsHereDocument) ? "" : "    ";
                 _text.AppendJoin("", lines.SelectMany(_values.ExpandCommand).Select(line => $"{indent}{line}\n"));
                 break;
@@ -100,6 +103,19 @@ internal sealed class RunbookTextFormatter
                 AppendText(FormatInline(paragraph.Inline), "  ");
                 break;
         }
+    }
+
+    /// <summary>Asks for the cluster's members above the first block that needs them.</summary>
+    private void RequestMembers(string[] lines)
+    {
+        if (_hasRequestedMembers || _values.FindMemberList(lines) is not { } members)
+        {
+            return;
+        }
+
+        _hasRequestedMembers = true;
+        AppendText($"{members.Request} `{members.Assignment}`", "  ");
+        _text.Append('\n');
     }
 
     private void AppendList(ListBlock list)
@@ -153,6 +169,10 @@ internal sealed class RunbookTextFormatter
         if (heading is not null && !heading.Equals(text, StringComparison.OrdinalIgnoreCase))
         {
             parts.Add($"\"{heading}\"");
+        }
+        else if (heading is not null && isLocal)
+        {
+            parts.Add("see that section"); // Otherwise, a step that links to its details would look complete.
         }
 
         var location = string.Join(", ", parts);

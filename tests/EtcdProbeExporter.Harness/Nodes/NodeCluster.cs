@@ -110,6 +110,33 @@ internal sealed class NodeCluster : IAsyncDisposable
         return node;
     }
 
+    /// <summary>Adds a node and connects it to the bridge, which is in the first node's network namespace.</summary>
+    public async Task<SimulatedNode> AddNodeAsync(NodeLayout layout)
+    {
+        var node = await SimulatedNode.StartAsync(_nodes.Count + 1, layout, _release, _shared.FullName);
+        _nodes.Add(node);
+        if (node == _nodes[0])
+        {
+            await node.RunAsync("ip link add eth0 type bridge");
+        }
+        else
+        {
+            await RunningProcess.RunAsync("nsenter",
+            [
+                "--target", _nodes[0].ProcessId, "--net", Tools.Find("ip")!,
+                "link", "add", node.Name, "up", "master", "eth0", "type", "veth", "peer", "name", "eth0", "netns", node.ProcessId,
+            ]);
+        }
+
+        // A bridge without a fixed MAC address changes it when a port is added.
+        await node.RunAsync($"""
+            ip link set eth0 address 02:00:00:00:00:0{node.Number} up
+            ip address add {node.Address}/24 dev eth0
+            {layout.Setup}
+            """);
+        return node;
+    }
+
     public async Task EnableAuthenticationAsync()
     {
         await _nodes[0].RunAsync($"{Etcdctl} user add root:secret; {Etcdctl} user grant-role root root; {Etcdctl} auth enable");
@@ -158,33 +185,6 @@ internal sealed class NodeCluster : IAsyncDisposable
             await cluster.DisposeAsync();
             throw;
         }
-    }
-
-    /// <summary>Adds a node and connects it to the bridge, which is in the first node's network namespace.</summary>
-    private async Task<SimulatedNode> AddNodeAsync(NodeLayout layout)
-    {
-        var node = await SimulatedNode.StartAsync(_nodes.Count + 1, layout, _release, _shared.FullName);
-        _nodes.Add(node);
-        if (node == _nodes[0])
-        {
-            await node.RunAsync("ip link add eth0 type bridge");
-        }
-        else
-        {
-            await RunningProcess.RunAsync("nsenter",
-            [
-                "--target", _nodes[0].ProcessId, "--net", Tools.Find("ip")!,
-                "link", "add", node.Name, "up", "master", "eth0", "type", "veth", "peer", "name", "eth0", "netns", node.ProcessId,
-            ]);
-        }
-
-        // A bridge without a fixed MAC address changes it when a port is added.
-        await node.RunAsync($"""
-            ip link set eth0 address 02:00:00:00:00:0{node.Number} up
-            ip address add {node.Address}/24 dev eth0
-            {layout.Setup}
-            """);
-        return node;
     }
 
     private async Task InstallAsync(SimulatedNode node, (string Flag, string Value)[] settings)

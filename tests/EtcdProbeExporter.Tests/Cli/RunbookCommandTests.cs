@@ -71,10 +71,11 @@ public sealed class RunbookCommandTests
     [InlineData("", "10.1.0.1,10.1.0.2", "export ETCDCTL_ENDPOINTS=10.1.0.1:2379,10.1.0.2:2379")]
     [InlineData("--endpoint 10.1.0.2:2379", "10.1.0.1,10.1.0.2", "export ENDPOINT=10.1.0.2:2379")]
     [InlineData("--endpoint 10.1.0.2:2379", null, "export ENDPOINT=10.1.0.2:2379")]
-    [InlineData("--endpoints 10.1.0.1 --cacert ca --cert c --key k", null, "export ETCDCTL_CACERT=ca ETCDCTL_CERT=c ETCDCTL_KEY=k\n")]
+    [InlineData("--endpoints 10.1.0.1 --cacert ca --cert c --key k", null, "export ETCDCTL_CACERT=ca ETCDCTL_CERT=c ETCDCTL_KEY=k; fi\n")]
     [InlineData("--endpoints 10.1.0.1 --user root:hunter2", null, "this cluster requires authentication")]
     [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster requires authentication")]
     [InlineData("--config.file c.yml --cluster b", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
+    [InlineData("--config.file c.yml --cluster b", "a1", "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", "", "this cluster requires authentication")]
     public async Task Addresses_come_from_flags_variables_or_the_configuration_file(string flags, string? variable, string expected)
@@ -88,8 +89,8 @@ public sealed class RunbookCommandTests
 
     /// <summary>The addresses come from the exporter, but local certificate paths take precedence.</summary>
     [Theory]
-    [InlineData(null, "export ETCDCTL_CACERT=/theirs     # paths on the exporter's host\n")]
-    [InlineData("/mine", "export ETCDCTL_CACERT=/mine\n")]
+    [InlineData(null, "export ETCDCTL_CACERT=/theirs; fi     # paths on the exporter's host\n")]
+    [InlineData("/mine", "export ETCDCTL_CACERT=/mine; fi\n")]
     public async Task Exporter_supplies_addresses_and_local_certificates_take_precedence(string? ca, string expected)
     {
         var runbookContext = new RunbookContext

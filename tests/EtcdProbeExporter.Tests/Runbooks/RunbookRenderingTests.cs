@@ -65,8 +65,8 @@ public sealed class RunbookRenderingTests
           Introduction.
 
         First part
-          See the steps, a check (runbook EtcdNoLeader, "Diagnosis"), EtcdQuorumLost and etcd
-          (https://etcd.io/docs/).
+          See the steps (see that section), a check (runbook EtcdNoLeader, "Diagnosis"), EtcdQuorumLost and
+          etcd (https://etcd.io/docs/).
 
           - `a | b`
               Cause: A pipe
@@ -103,6 +103,19 @@ public sealed class RunbookRenderingTests
     [InlineData("cat <<EOF\na\nEOF")]
     public void Command_that_spans_lines_is_copied_as_a_whole(string script) =>
         GetCommands(RenderPage($"```\n{script}\n```", new RunbookContext())).Should().Equal(script);
+
+    [Fact]
+    public void Members_are_requested_once_above_the_first_block_that_selects_them()
+    {
+        const string Block = "```\nexport ETCDCTL_ENDPOINTS=10.0.0.1:2379\n```\n";
+        const string Markdown = $"```\nuptime\n```\n{Block}{Block}";
+        const string Order = @"(?s)uptime.*cluster full.*MEMBERS_\w+=.*export ETCDCTL_ENDPOINTS.*export ETCDCTL_ENDPOINTS";
+        var context = new RunbookContext { Cluster = "full" };
+
+        new[] { RenderPage(Markdown, context), FormatText(Markdown, context) }.Should().AllSatisfy(page =>
+            page.Should().MatchRegex(Order).And.MatchRegex(@"MEMBERS_\w+=", Exactly.Once()));
+        FormatText("```\netcdctl alarm list\n```", context).Should().NotContain("MEMBERS_");
+    }
 
     [Fact]
     public void Here_document_is_not_indented_in_the_terminal() =>

@@ -19,6 +19,9 @@ public sealed class RunbookSubstitutionsTests
 
     private const string AllThreeEndpoints = "export ETCDCTL_ENDPOINTS=m1:2379,m2:2379,m3:2379";
 
+    /// <summary>The wildcard pattern of a line that takes the endpoints from the reader's list.</summary>
+    private const string ListedEndpoints = "export ETCDCTL_ENDPOINTS=${MEMBERS_*:-127.0.0.1:0}; *STOP: *";
+
     private static readonly ClusterConfiguration Cluster = new()
     {
         Name = "prod",
@@ -41,7 +44,8 @@ public sealed class RunbookSubstitutionsTests
         new RunbookSubstitutions(Context with { Endpoints = ["https://m1:2379", "https://m2:2379"] }).ExpandCommand(ExportEndpointsLine)
             .Should().Equal(
             "export ETCDCTL_ENDPOINTS=https://m1:2379,https://m2:2379",
-            "export ETCDCTL_CACERT=/pki/ca.crt ETCDCTL_CERT='/pki/it'\\''s mine.crt' ETCDCTL_KEY=/pki/key     "
+            "if [ -r /pki/ca.crt ] && [ -r '/pki/it'\\''s mine.crt' ] && [ -r /pki/key ]; then "
+                + "export ETCDCTL_CACERT=/pki/ca.crt ETCDCTL_CERT='/pki/it'\\''s mine.crt' ETCDCTL_KEY=/pki/key; fi     "
                 + "# paths on the exporter's host",
             "# this cluster requires authentication: also set ETCDCTL_USER");
         Substitutions.ExpandCommand("export ENDPOINT=10.0.0.1:2379     # the affected endpoint").Should().Equal("export ENDPOINT=m1:2379");
@@ -54,6 +58,7 @@ public sealed class RunbookSubstitutionsTests
     /// <summary>A pasted example would overwrite the reader's variable and send the next command to an unrelated host.</summary>
     [Theory]
     [InlineData("export PEER=10.0.0.2 NIC=eth0     # the other member", "# export PEER=10.0.0.2 NIC=eth0     # the other member")]
+    [InlineData(ExportEndpointsLine, "# " + ExportEndpointsLine)]
     [InlineData("export ENDPOINT=10.0.0.1:2379", "# export ENDPOINT=10.0.0.1:2379")]
     [InlineData("ETCDCTL_ENDPOINTS=$ENDPOINT etcdctl defrag", "ETCDCTL_ENDPOINTS=${ENDPOINT:?} etcdctl defrag")]
     [InlineData("export EXPORTER=127.0.0.1:10379", "export EXPORTER=127.0.0.1:10379")]
@@ -75,7 +80,7 @@ public sealed class RunbookSubstitutionsTests
 
     [Theory]
     [InlineData("http://{0}.etcd:2379", "export ETCDCTL_ENDPOINTS=http://m1.etcd:2379,http://m2.etcd:2379,http://m3.etcd:2379")]
-    [InlineData("http://m1:2379", "# " + ExportEndpointsLine)]
+    [InlineData("http://m1:2379", ListedEndpoints)]
     public void Load_balancer_is_replaced_by_the_addresses_that_only_one_member_advertises(string clientUrl, string expected)
     {
         var balancer = TestClusters.Healthy().Endpoints[0].Probes with { Kind = EndpointKind.Gateway };
@@ -85,7 +90,7 @@ public sealed class RunbookSubstitutionsTests
 
         var context = RunbookContext.FromDiagnosis(Diagnosis.Diagnose(state), null, null, null);
 
-        new RunbookSubstitutions(context).ExpandCommand(ExportEndpointsLine).Should().Equal(expected);
+        new RunbookSubstitutions(context).ExpandCommand(ExportEndpointsLine).Single().Should().Match(expected);
     }
 
     [Theory]
@@ -95,11 +100,11 @@ public sealed class RunbookSubstitutionsTests
     [InlineData("127.0.0.1:2379", "http://localhost:2379", null)]
     [InlineData("127.0.0.1:2379", "https://m{0}:2379", null)]
     [InlineData("https://m1:2379", "https://m{0}:2379", "https://m1:2379,https://m2:2379,https://m3:2379")]
-    public void One_endpoint_is_completed_from_the_member_list_or_commented_out(string endpoint, string clientUrl, string? expected)
+    public void One_endpoint_is_completed_from_the_member_list_or_by_the_reader(string endpoint, string clientUrl, string? expected)
     {
         var probes = Advertise(CreateMember(1), clientUrl) with { Address = EndpointAddress.Parse(endpoint, false).Address! };
 
-        FillInEndpoints([probes]).Should().Be(expected is null ? $"# {ExportEndpointsLine}" : $"export ETCDCTL_ENDPOINTS={expected}");
+        FillInEndpoints([probes]).Should().Match(expected is null ? ListedEndpoints : $"export ETCDCTL_ENDPOINTS={expected}");
     }
 
     [Theory]
@@ -137,24 +142,37 @@ public sealed class RunbookSubstitutionsTests
     }
 
     [Fact]
-    public void Seed_is_commented_out_until_the_member_list_is_known()
+    public void Reader_lists_the_members_until_the_member_list_is_known()
     {
         var cluster = Cluster with { Auth = null, Discover = true };
 
-        FillInEndpoints([TestClusters.CreateEndpoint(1, null)], cluster).Should().Be($"# {ExportEndpointsLine}");
+        FillInEndpoints([TestClusters.CreateEndpoint(1, null)], cluster).Should().Match(ListedEndpoints);
         FillInEndpoints([CreateMember(1)], cluster).Should().Be("export ETCDCTL_ENDPOINTS=m1:2379,http://m2:2379,http://m3:2379");
     }
 
     [Fact]
-    public void Configured_seed_is_commented_out_and_its_certificates_are_still_filled_in()
+    public void Configured_seed_is_not_used_and_its_certificates_are_still_filled_in()
     {
         var seed = EndpointAddress.Parse("https://m1:2379", false).Address!;
         var context = RunbookContext.FromConfiguration(Cluster with { Endpoints = [seed], Discover = true }, null);
 
         var lines = new RunbookSubstitutions(context).ExpandCommand(ExportEndpointsLine).ToList();
 
-        lines[0].Should().Be($"# {ExportEndpointsLine}");
-        lines.Should().ContainMatch("export ETCDCTL_CACERT=/pki/ca.crt *");
+        lines[0].Should().Match(ListedEndpoints);
+        lines.Should().ContainMatch("* export ETCDCTL_CACERT=/pki/ca.crt *");
+    }
+
+    [Fact]
+    public void Clusters_with_the_same_name_do_not_share_a_member_list()
+    {
+        RunbookContext[] contexts =
+        [
+            new() { Cluster = "default", One = "a:2379" }, new() { Cluster = "default", One = "b:2379" },
+            new() { Cluster = "default", Exporter = "http://a:10379" }, new() { Cluster = "default", Exporter = "http://b:10379" },
+        ];
+
+        contexts.Select(context => new RunbookSubstitutions(context).ExpandCommand(ExportEndpointsLine).Single()).Should()
+            .OnlyHaveUniqueItems();
     }
 
     [Fact]
