@@ -33,7 +33,7 @@ etcd_is_pod() { [ -e $MANIFEST ] || [ -e $PARKED ]; }
 
 # Fails on OpenShift, and while etcdctl is connected to a StatefulSet.
 etcd_unmanaged() {
-  [ -z "${STATEFULSET:-}" ] || fail "this shell is connected to a StatefulSet, whose steps are in the runbook Platforms" || return
+  [ -z "${STATEFULSET:-}" ] || fail "this shell is connected to a StatefulSet, whose steps are in the runbook StatefulSet" || return
   [ ! -d /etc/kubernetes/static-pod-resources ] || fail "an operator manages etcd here; see the runbook OpenShift"
 }
 

@@ -10,6 +10,7 @@ internal static class RunbookProcedures
     [
         "Platforms", "MemberWillNotStart", "DatabaseSpace", "EtcdQuorumLost", "EtcdCertificateExpiring", "EtcdAlarmNoSpace",
         "EtcdAlarmCorrupt", "EtcdBackupOld", "EtcdBackupSmall", "OpenShift", "Restore", "ShellFunctions", "EtcdDataRolledBack",
+        "StatefulSet",
     ];
 
     public static string Functions => ReadBlocks("Platforms").Single(block => block.EndsWith(".sh", StringComparison.Ordinal));
@@ -40,21 +41,21 @@ internal static class RunbookProcedures
         WrapEtcdctl, ConnectToStatefulSet, UseSecrets, PauseRollingUpdates, ReplacePod, UndoEdit, ResumeRollingUpdates,
     ];
 
-    public static string WrapEtcdctl => Find("Platforms", "port-forward");
+    public static string WrapEtcdctl => Find("StatefulSet", "port-forward");
 
-    public static string ConnectToStatefulSet => Find("Platforms", "statefulset_connect default");
+    public static string ConnectToStatefulSet => Find("StatefulSet", "statefulset_connect default");
 
-    public static string UseSecrets => Find("Platforms", "export STATEFULSET_TLS");
+    public static string UseSecrets => Find("StatefulSet", "export STATEFULSET_TLS");
 
-    public static string NamePod => Find("MemberWillNotStart", "the failed pod");
+    public static string NamePod => Find("StatefulSet", "the failed pod");
 
-    public static string UndoEdit => ReadBlocks("MemberWillNotStart").Single(block => Regex.IsMatch(block, "^kubectl .* edit .*$"));
+    public static string UndoEdit => ReadBlocks("StatefulSet").Single(block => Regex.IsMatch(block, "^kubectl .* edit .*$"));
 
-    public static string PauseRollingUpdates => Find("MemberWillNotStart", "\"OnDelete\"");
+    public static string PauseRollingUpdates => Find("StatefulSet", "\"OnDelete\"");
 
-    public static string ReplacePod => Find("MemberWillNotStart", "delete pvc");
+    public static string ReplacePod => Find("StatefulSet", "delete pvc");
 
-    public static string ResumeRollingUpdates => Find("MemberWillNotStart", "\"RollingUpdate\"");
+    public static string ResumeRollingUpdates => Find("StatefulSet", "\"RollingUpdate\"");
 
     /// <summary>The inline commands, after the move that the text describes.</summary>
     public static string ReissueCertificates => ReadPage("MemberWillNotStart").Split('`')

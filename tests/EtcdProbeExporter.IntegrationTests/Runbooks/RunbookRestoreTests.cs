@@ -71,6 +71,7 @@ public sealed class RunbookRestoreTests
             sha256sum *.db >sums
             """);
         await cluster.PasteAsync(node, NameSnapshot, CheckSnapshot).SucceedsAsync();
+        await cluster.PasteAsync(node, "SNAPSHOT=/var/tmp/none.db", CheckSnapshot).StopsAsync("STOP: /var/tmp/none.db");
         await cluster.PasteAsync(node, StopForRestore).SucceedsAsync();
 
         foreach (var (file, error) in new[] { ("truncated.db", "snapshot missing hash"), ("altered.db", "expected sha256") })

@@ -15,7 +15,7 @@ internal sealed partial record RunbookSnippet(string Page, string Text, string S
     private static readonly string[] ProcedurePages =
     [
         "DatabaseSpace", "EtcdAlarmCorrupt", "EtcdAlarmNoSpace", "EtcdBackupOld", "EtcdBackupSmall", "EtcdCertificateExpiring",
-        "EtcdDataRolledBack", "EtcdQuorumLost", "MemberWillNotStart", "Platforms", "Restore", "ShellFunctions",
+        "EtcdDataRolledBack", "EtcdQuorumLost", "MemberWillNotStart", "Platforms", "Restore", "ShellFunctions", "StatefulSet",
     ];
 
     /// <summary>Every distinct command, attributed to the first runbook that contains it.</summary>

@@ -26,7 +26,7 @@ public sealed class RunbookStatefulSetTests
         await failed.StopEtcdAsync();
         await cluster.WaitUntilServingAsync(cluster.Nodes.Take(2));
 
-        await PasteAsync(cluster, "etcd-2", ReplacePod).StopsAsync("STOP: do step 2 first");
+        await PasteAsync(cluster, "etcd-2", ReplacePod).StopsAsync("STOP: follow \"Turn off rolling updates\"");
         await PasteAsync(cluster, "etcd-2", PauseRollingUpdates).SucceedsAsync();
         await ReplaceAsync(cluster, "etcd-2").SucceedsAsync();
 

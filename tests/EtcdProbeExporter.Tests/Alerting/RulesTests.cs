@@ -34,7 +34,7 @@ public sealed class RulesTests
     public void Alerts_and_runbooks_match_one_to_one() =>
         Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
             .Should().BeEquivalentTo(AlertNames.Concat(
-                ["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms", "Restore", "ShellFunctions"]));
+                ["README", "DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms", "Restore", "ShellFunctions", "StatefulSet"]));
 
     [Fact]
     public void Output_directory_gets_the_shell_functions() => ShippedFiles.Generate(RuleValues.Default).Should()

@@ -137,7 +137,7 @@ public sealed class RunbookCommandTests
         cli.ExitCode.Should().Be(0);
         cli.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]).Should().Equal(
             AlertCatalog.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal)
-                .Concat(["DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms", "Restore", "ShellFunctions"]));
+                .Concat(["DatabaseSpace", "MemberWillNotStart", "OpenShift", "Platforms", "Restore", "ShellFunctions", "StatefulSet"]));
     }
 
     [Theory]

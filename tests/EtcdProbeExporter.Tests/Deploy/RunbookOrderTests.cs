@@ -1,51 +1,77 @@
+using System.Text.RegularExpressions;
+
 namespace EtcdProbeExporter.Tests.Deploy;
 
 /// <summary>Checks that a runbook gives a warning or a harmless remedy before the step that could lose a member or its data.</summary>
 public sealed class RunbookOrderTests
 {
-    [Fact]
-    public void Failed_change_is_undone_before_the_log_is_looked_up_and_after_the_warnings() =>
-        ReadSection("MemberWillNotStart", "## Find the cause").Split("| Log line |")[0].Should()
-            .MatchRegex("(?s)leave this member stopped.*#bitnami-images.*undo that change first")
-            .And.ContainAll(
-                "Never undo a restore, a membership change or a renewal of expired certificates", "Never put old data back",
-                "cluster version has risen", "#restart-a-pod-of-a-statefulset");
+    private static readonly string RunbookDirectory = Path.Combine(Repository.Root, "rules/runbooks");
 
     [Fact]
-    public void Second_pod_restarts_only_after_one_is_healthy_with_its_existing_data() =>
-        ReadSection("Platforms", "### Restart a pod of a StatefulSet").Should().ContainAll(
-            "no second pod until one is healthy on the new template with its existing data", "A replaced member does not count");
+    public void Alert_runbook_says_how_to_connect_before_its_first_etcdctl_block()
+    {
+        var introductions = Directory.GetFiles(RunbookDirectory, "Etcd*.md")
+            .Select(file => File.ReadAllText(file).Split("```"))
+            .Where(parts => parts.Where(RunsEtcdctl).Any())
+            .Select(parts => string.Concat(parts.TakeWhile((part, index) => !RunsEtcdctl(part, index))));
+
+        introductions.Should().HaveCountGreaterThan(20)
+            .And.AllSatisfy(text => text.Should().Contain("(Platforms.md#connect-with-etcdctl)"));
+
+        static bool RunsEtcdctl(string part, int index) => index % 2 == 1 && Regex.IsMatch(part, @"\betcdctl [a-z]");
+    }
+
+    [Fact]
+    public void Warnings_about_the_only_copy_come_before_undoing_a_change_and_looking_up_the_log() =>
+        ReadSection("MemberWillNotStart", "## Find the cause").Should()
+            .MatchRegex(@"(?s)EtcdDataRolledBack.*#bitnami-images.*#restart-a-pod-of-a-statefulset.*`etcdcluster`.*\| Log line \|");
 
     /// <summary>"kubectl rollout undo" alternates between the last two templates, so a second one brings the fault back.</summary>
     [Fact]
-    public void Change_is_undone_by_its_values_and_before_a_volume_is_deleted()
+    public void Change_is_undone_without_a_rollout_and_before_a_volume_is_deleted()
     {
-        ReadSection("Platforms", "### Restart a pod of a StatefulSet").Should().Contain("previous values").And.NotContain("rollout undo");
-        ReadSection("MemberWillNotStart", "## Replace a member of a StatefulSet").Should().MatchRegex("(?s)undo any change.*delete pvc");
+        ReadPage("StatefulSet").Should().NotContain("rollout undo");
+        ReadSection("StatefulSet", "## Replace a member of a StatefulSet").Should().MatchRegex("(?s)#find-the-cause.*delete pvc");
     }
+
+    [Theory]
+    [InlineData("## Restart a pod of a StatefulSet")]
+    [InlineData("## Replace a member of a StatefulSet")]
+    public void Procedure_links_to_the_rules_for_Bitnami_and_then_turns_rolling_updates_off_and_on(string heading) =>
+        ReadSection("StatefulSet", heading).Should()
+            .MatchRegex("(?s)#bitnami-images.*#connect-to-a-statefulset.*#turn-off-rolling-updates.*#turn-on-rolling-updates");
+
+    [Fact]
+    public void Other_pages_only_link_to_the_section_on_Bitnami() =>
+        Directory.GetFiles(RunbookDirectory, "*.md").Where(file => Path.GetFileName(file) != "StatefulSet.md")
+            .SelectMany(File.ReadLines).Where(line => !line.StartsWith('#') && Regex.IsMatch(line, "Bitnami|disasterRecovery"))
+            .Should().NotBeEmpty().And.AllSatisfy(line => line.Should().Contain("(StatefulSet.md").And.NotContain("disasterRecovery"));
+
+    [Fact]
+    public void CA_change_links_to_the_rules_for_Bitnami_before_a_procedure_is_selected() =>
+        ReadSection("EtcdCertificateExpiring", "### Change a CA").Split("\n|")[0].Should().Contain("#bitnami-images");
 
     /// <summary>Members that restart with expired peer certificates never regain their quorum.</summary>
     [Fact]
     public void New_certificates_are_installed_before_the_restarts_that_give_up_the_quorum() =>
-        ReadSection("EtcdCertificateExpiring", "### Change a CA").Should()
-            .MatchRegex("(?s)#bitnami-images.*short outage.*install the new certificates.*restart one at a time");
-
-    /// <summary>With that option, a pod that cannot reach the others restores the last snapshot (Bitnami's libetcd.sh).</summary>
-    [Fact]
-    public void Disaster_recovery_forbids_the_restarts_without_the_old_certificates() =>
-        ReadSection("EtcdCertificateExpiring", "### Change a CA").Should()
-            .MatchRegex("(?s)`disasterRecovery`, use neither.*Without a client certificate.*Without valid old peer certificates");
+        ReadSection("EtcdCertificateExpiring", "#### Restart with a short outage").Should()
+            .MatchRegex("(?s)#add-the-new-ca.*new certificates.*etcd_stop");
 
     [Fact]
-    public void Disaster_recovery_forbids_a_restart_before_an_alarm_is_tolerated() =>
-        ReadSection("Platforms", "### Restart a pod of a StatefulSet").Should()
-            .MatchRegex("(?s)`disasterRecovery`, restart no pod during an alarm.*Active Alarm");
+    public void API_server_restarts_after_its_certificate_is_renewed() =>
+        ReadPage("EtcdCertificateExpiring").Split("kubeadm certs renew").Select(text => text.Contains("apiserver_stop")).Should()
+            .Equal(false, true);
+
+    [Fact]
+    public void CA_key_and_extra_names_are_checked_before_the_certificates_are_moved_away() =>
+        ReadSection("MemberWillNotStart", "## Reissue kubeadm's certificates").Split("`server.*`")[0].Should()
+            .ContainAll("ca.key", "serverCertSANs", "--config");
 
     [Theory]
     [InlineData("DatabaseSpace", "## Raise the quota")]
     [InlineData("MemberWillNotStart", "## A liveness probe stops the member")]
     public void Edit_that_restarts_a_pod_links_to_the_warnings_before_the_settings(string page, string heading) =>
-        ReadSection(page, heading).Split("\n|")[0].Should().Contain("Platforms.md#restart-a-pod-of-a-statefulset");
+        ReadSection(page, heading).Split("\n|")[0].Should().Contain("StatefulSet.md#restart-a-pod-of-a-statefulset");
 
     [Fact]
     public void Liveness_probe_is_named_before_a_defragmentation() =>
@@ -56,6 +82,7 @@ public sealed class RunbookOrderTests
     public void Configuration_file_is_named_before_the_ways_to_raise_the_quota() =>
         ReadSection("DatabaseSpace", "## Raise the quota").Split("\n|")[0].Should().Contain("`--config-file`");
 
-    private static string ReadSection(string page, string heading) =>
-        File.ReadAllText(Path.Combine(Repository.Root, "rules/runbooks", page + ".md")).Split($"\n{heading}\n")[1].Split("\n#")[0];
+    private static string ReadPage(string page) => File.ReadAllText(Path.Combine(RunbookDirectory, page + ".md"));
+
+    private static string ReadSection(string page, string heading) => ReadPage(page).Split($"\n{heading}\n")[1].Split("\n#")[0];
 }
