@@ -27,7 +27,7 @@ internal sealed class MemberListVariable
 
     /// <summary>The plain text that asks the reader for the list. <see cref="Assignment"/> follows it.</summary>
     public string Request =>
-        $"First list the members of cluster {_cluster}, because their addresses could not be filled in. "
+        $"List the members of cluster {_cluster} before you paste, because their addresses could not be filled in. "
         + "Run this once in your shell, with each member's client URL after the equals sign, separated by commas:";
 
     /// <summary>The command that the reader completes. It must stay outside the blocks, or each paste would clear the list.</summary>
