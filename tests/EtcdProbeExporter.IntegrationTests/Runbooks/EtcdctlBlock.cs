@@ -20,11 +20,10 @@ internal sealed partial record EtcdctlBlock(string Page, string Text, string Set
 
     private static IEnumerable<EtcdctlBlock> Read(string page)
     {
-        var blocks = RunbookProcedures.ReadBlocks(page).ToList();
+        var blocks = RunbookProcedures.ReadBlocks(page).Except(RunbookProcedures.StatefulSetProcedures).ToList();
         var setup = string.Join('\n', blocks.Where(block => block.Split('\n').All(IsExport)));
         return blocks.Select(KeepEtcdctlLines)
             .Where(block => EtcdctlRegex().IsMatch(block) && !RunbookProcedures.NeedsNode(block))
-            .Except(RunbookProcedures.StatefulSetProcedures)
             .Select(block => new EtcdctlBlock(page, block, setup));
     }
 
