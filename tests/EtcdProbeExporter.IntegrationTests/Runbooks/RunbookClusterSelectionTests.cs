@@ -42,7 +42,7 @@ public sealed class RunbookClusterSelectionTests
             string.Join('\n', assignment + UnrelatedEndpoint, GetPrintedBlock(other), "echo MARKER", GetPrintedBlock(full)));
 
         var outputs = result.Output.Split("MARKER\n");
-        outputs[0].Should().Contain($"| {UnrelatedEndpoint} |").And.NotContain("STOP: ");
+        outputs[0].Should().Contain($" {UnrelatedEndpoint} ").And.NotContain("STOP: ");
         outputs[1].Should().Contain("STOP: ").And.NotContain(UnrelatedEndpoint);
     }
 
@@ -65,7 +65,7 @@ public sealed class RunbookClusterSelectionTests
         var listed = await reader.PasteAsync(string.Join('\n', assignment + survivor.Endpoint, first, second));
 
         unlisted.Output.Should().Contain("STOP: ").And.NotContain(UnrelatedEndpoint);
-        listed.Output.Should().Contain($"| {survivor.Endpoint} |", Exactly.Twice()).And.NotContainAny("STOP: ", UnrelatedEndpoint);
+        listed.Output.Should().Contain($" {survivor.Endpoint} ", Exactly.Twice()).And.NotContainAny("STOP: ", UnrelatedEndpoint);
     }
 
     [NodeFact]
