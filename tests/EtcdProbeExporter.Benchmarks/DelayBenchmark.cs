@@ -33,6 +33,7 @@ internal static class DelayBenchmark
         if (!EtcdRelease.All.Any(release => release.Name == StopRelease))
         {
             Console.WriteLine($"skipping the graceful stops of the leader, because etcd {StopRelease} is not installed");
+            Console.WriteLine($"to include them, run ./eng/tools/install-test-tools.sh {StopRelease}");
             return;
         }
 
