@@ -25,7 +25,8 @@ internal static partial class HeadlineChecker
             claimedSince ??= sample.At;
             if (HasWrittenSince(claimedSince.Value, sample))
             {
-                wrong.Add(new Misclassification("cluster", $"'{sample.Headline}'", "no outage after a successful put", sample.At, sample.At));
+                const string Expected = "no outage after a successful put";
+                wrong.Add(new Misclassification("cluster", $"'{sample.Headline}'", Expected, sample.At, sample.At));
             }
         }
 

@@ -63,7 +63,7 @@ public sealed class ForeignClusterTests
     /// <summary>Only m0 still has the data, but nothing shows that without a history.</summary>
     [EtcdFact]
     [Trait("EachRelease", "yes")]
-    public async Task Check_and_a_new_exporter_take_no_side_if_the_majority_has_lost_its_data()
+    public async Task Check_and_a_new_exporter_stop_all_writers_if_the_majority_has_lost_its_data()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         var emptied = etcd.Members.Skip(1).ToList();
@@ -80,8 +80,8 @@ public sealed class ForeignClusterTests
         var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "-o", "json"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
-        FirstStepQueries.FormatStep(check.Output).Should().Be("look m0 split_off");
-        check.Output.Should().Contain("compare both sides").And.NotContainAny("Correct the address", "still writable", "still succeed");
-        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look m0 split_off", "the step is to compare both sides");
+        FirstStepQueries.FormatStep(check.Output).Should().Be("look  split_brain");
+        check.Output.Should().Contain("stop all writing clients");
+        await FirstStepQueries.WaitForStepAsync(exporter, step => step == "look  split_brain", "the step is to stop all writers");
     }
 }

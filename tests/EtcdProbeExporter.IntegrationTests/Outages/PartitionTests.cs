@@ -59,7 +59,9 @@ public sealed class PartitionTests
         recorder.GetStates(oldLeader).Should().NotContain("watch_stalled");
     }
 
-    /// <summary>The exporter and one follower share a site, which loses its link to the leader's. All still reach the third member.</summary>
+    /// <summary>
+    /// The exporter and one follower share a site, which loses its link to the leader's. All still reach the third member.
+    /// </summary>
     [RootFact("ip", "nft")]
     public async Task Member_without_a_leader_is_no_outage_while_writes_reach_a_leader_that_the_exporter_cannot()
     {

@@ -27,7 +27,7 @@ internal sealed class SplitMemberTracker
         foreach (var endpoint in endpoints.Except<EndpointHealth>(mainEndpoints, ReferenceEqualityComparer.Instance))
         {
             var split = endpoint.State == EndpointState.Foreign
-                ? FindResponding(endpoint, mainEndpoints, view, previousClusterId)
+                ? FindResponding(endpoint, view, previousClusterId)
                 : FindStopped(endpoint, view);
 
             // If the member responds at another endpoint, this address was reassigned.
@@ -60,8 +60,7 @@ internal sealed class SplitMemberTracker
     }
 
     /// <summary>Returns the member behind an endpoint that reports another cluster ID, or null if the address may just be wrong.</summary>
-    private SplitMember? FindResponding(
-        EndpointHealth endpoint, List<EndpointHealth> mainEndpoints, ClusterView view, ulong? previousClusterId)
+    private SplitMember? FindResponding(EndpointHealth endpoint, ClusterView view, ulong? previousClusterId)
     {
         var mainMembers = view.MemberList ?? [];
         if (endpoint.Probes.Kind != EndpointKind.Member || ClusterMember.IsLoadBalancerAddress(endpoint.Probes.Address, mainMembers))
@@ -73,7 +72,7 @@ internal sealed class SplitMemberTracker
         var clusterId = endpoint.Metadata?.ClusterId;
         if (Members.TryGetValue(key, out var known))
         {
-            return Create(known.Member);
+            return known with { ClusterId = clusterId, MainMembers = view.MemberList ?? known.MainMembers };
         }
 
         // The address of a member that was removed is free for other uses.
@@ -84,24 +83,11 @@ internal sealed class SplitMemberTracker
             return seen;
         }
 
-        return Create(FindOwner(endpoint, mainMembers) ?? FindFormerPeer(endpoint, mainEndpoints));
+        // A majority that has lost its data does not know the member's address. The general step then stops all writers.
+        var advertisers = mainMembers.Where(member => member.Advertises(key)).ToList();
+        return advertisers is [var owner] ? Create(owner) : null;
 
         SplitMember? Create(ClusterMember? member) => member is null ? null : new(member, clusterId, mainMembers);
-    }
-
-    /// <summary>Returns the member that alone advertises the endpoint's address, or null.</summary>
-    private static ClusterMember? FindOwner(EndpointHealth endpoint, IReadOnlyList<ClusterMember> members) =>
-        members.Where(member => member.Advertises(GetKey(endpoint))).ToList() is [var owner] ? owner : null;
-
-    /// <summary>
-    /// Returns the endpoint's member if its own list gives the address of a main endpoint to one of its peers. If the majority has lost its
-    /// data, only that list connects the two sides.
-    /// </summary>
-    private static ClusterMember? FindFormerPeer(EndpointHealth endpoint, List<EndpointHealth> mainEndpoints)
-    {
-        var ownList = endpoint.Probes.Members ?? [];
-        var listsMainEndpoint = mainEndpoints.Exists(other => FindOwner(other, ownList) is { } peer && !endpoint.PointsTo(peer));
-        return listsMainEndpoint ? ownList.FirstOrDefault(endpoint.PointsTo) : null;
     }
 
     /// <summary>Returns the member that was split off when the endpoint last responded, or null if it may be started again.</summary>
@@ -112,7 +98,7 @@ internal sealed class SplitMemberTracker
             return null;
         }
 
-        var added = view.MemberList?.Where(member => member.NeverStarted && known.MainMembers.All(old => old.Id != member.Id));
+        var added = view.MemberList?.Where(member => known.MainMembers.All(old => old.Id != member.Id));
         return added?.Any(known.IsListedAs) == true ? null : known;
     }
 }

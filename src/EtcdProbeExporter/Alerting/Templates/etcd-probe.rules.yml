@@ -425,7 +425,7 @@ groups:
         first_steps:
           suspected: "Wait 1 minute, because an election in progress may resolve this. If it does not, run etcd-probe-exporter check again. Do not restart or remove any member."
           split_off: "Check whether {endpoint} was reassigned. If not, keep clients from writing to member {member}, keep every member's data, and compare both sides before you replace any member, as the runbook EtcdSplitBrain describes."
-          split_off_without_quorum: "Check whether member {member} was restored on purpose. If so, remove the lost members from the exporter's endpoints, or restart the exporter if it uses discovery. Otherwise, keep clients from writing to that member, and follow the runbook EtcdSplitBrain."
+          split_off_without_quorum: "Check whether member {member} was restored on purpose. If so, remove the lost members from the exporter's endpoints. With discovery, list that member there and restart the exporter. Otherwise, keep clients from writing to that member, and follow the runbook EtcdSplitBrain."
           otherwise: "Check first that every configured endpoint belongs to cluster {cluster}. If they all do, stop all writing clients and back up every data directory before you restart anything."
       # Pages at once, and for an hour, after a lost write or a stale read, for example. The counters start at 0.
       - alert: EtcdConsistencyViolation

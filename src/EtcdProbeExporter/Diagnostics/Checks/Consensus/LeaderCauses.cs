@@ -73,7 +73,7 @@ internal static class LeaderCauses
     /// would delay the report of an outage.
     /// </summary>
     private static bool HasClusterLeader(ClusterState cluster) =>
-        cluster.View.HasLeader ?? (cluster.View.HasEffectiveLeader && !QuorumMessages.IsQuorumInDoubt(cluster));
+        cluster.View.HasLeader ?? (cluster.View.HasEffectiveLeader && !QuorumMessages.IsLastSuccessOutdated(cluster));
 
     /// <summary>
     /// Whether the member has reported a leader, or served a request that needs one, since it last reported having none. A "leader changed"

@@ -60,20 +60,26 @@ internal static class QuorumMessages
         return $"with {size}, the cluster tolerates {failures}";
     }
 
+    /// <summary>Returns whether too few members participate for a quorum, and no request has shown one since they failed.</summary>
+    public static bool IsQuorumInDoubt(ClusterState state) =>
+        state.View.Voters is { } voters
+        && voters.Count - GetFailedEndpoints(state).Count < state.View.QuorumSize
+        && IsLastSuccessOutdated(state);
+
     /// <summary>
-    /// Returns whether too few members participate for a quorum, and no request has shown one since they failed. A cluster counts as
-    /// writable for an interval plus a timeout after its last write, so that alone may describe the time before the failure.
+    /// Returns whether a voting member has failed since the last successful request that needs a quorum. A cluster counts as writable for
+    /// an interval plus a timeout after its last write, so that alone may describe the time before the failure.
     /// </summary>
-    public static bool IsQuorumInDoubt(ClusterState state)
+    public static bool IsLastSuccessOutdated(ClusterState state)
     {
         // A one-off check sends all of its requests at about the same time, so their order says nothing about the failure.
-        if (state.View.Voters is not { } voters || state is { IsSingleCheck: true, Probes.IsWritable: true })
+        if (state.View.Voters is null || state is { IsSingleCheck: true, Probes.IsWritable: true })
         {
             return false;
         }
 
-        var failed = GetMissingVoters(state).Select(v => v.Endpoint).OfType<EndpointHealth>().ToList();
-        if (failed.Count == 0 || voters.Count - failed.Count >= state.View.QuorumSize)
+        var failed = GetFailedEndpoints(state);
+        if (failed.Count == 0)
         {
             return false;
         }
@@ -136,6 +142,9 @@ internal static class QuorumMessages
 
     private static IEnumerable<Voter> GetMissingVoters(ClusterState state) =>
         state.View.Voters!.Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader));
+
+    private static List<EndpointHealth> GetFailedEndpoints(ClusterState state) =>
+        [.. GetMissingVoters(state).Select(v => v.Endpoint).OfType<EndpointHealth>()];
 
     private static IEnumerable<string> DescribeMissingVoters(ClusterState state, Func<CauseContext, Cause?> findCause) =>
         Describe(GetMissingVoters(state), state, findCause);

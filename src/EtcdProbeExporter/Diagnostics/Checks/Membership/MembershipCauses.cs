@@ -92,6 +92,7 @@ internal static class MembershipCauses
     /// <summary>Returns whether the cause is <see cref="NeverStarted"/> or its variant for a learner.</summary>
     public static bool IsNeverStarted(Cause? cause) => cause == NeverStarted || cause == LearnerNeverStarted;
 
-    private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.NeverStarted
+    /// <summary>A member publishes its client URLs when it starts. After a restore, etcd 3.7 already lists its name before that.</summary>
+    private static bool IsUnstartedOnHost(ClusterMember member, EndpointHealth endpoint) => member.ClientUrls.Count == 0
         && member.PeerUrls.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var peer) && peer.Host == endpoint.Probes.Address.Uri.Host);
 }

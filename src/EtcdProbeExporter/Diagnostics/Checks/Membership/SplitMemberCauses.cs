@@ -13,7 +13,7 @@ internal static class SplitMemberCauses
 {
     public static readonly Cause SplitOff = new("split_off", AlertCatalog.SplitBrainPage, RemediationAction.Investigate)
     {
-        RequiredEvidence = "The endpoint reports another cluster ID. It stands for one member, which was seen there or alone advertises it.",
+        RequiredEvidence = "The endpoint reports another cluster ID, and one member was seen there or alone advertises it.",
         PresentTense = "is in a separate cluster (split brain)",
         PastTense = "was in a separate cluster (split brain)",
         State = EndpointState.Foreign,

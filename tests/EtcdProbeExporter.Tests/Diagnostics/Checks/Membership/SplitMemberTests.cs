@@ -97,16 +97,6 @@ public sealed class SplitMemberTests
         Diagnose(Member(1), Member(2), Separate with { Kind = kind }).FirstStep!.Cause.Name.Should().Be("foreign");
     }
 
-    /// <summary>m1 and m2 have lost their data. Their new list lacks m3, and the exporter has never seen the original cluster.</summary>
-    [Fact]
-    public void Only_member_with_the_data_is_not_called_a_wrong_address_without_history()
-    {
-        _members = Advertised[..2];
-
-        FormatStep(Diagnose(Member(1), Member(2), Separate with { Members = [.. Advertised[..2], Advertised[2] with { Id = 9 }] })).Should()
-            .Be("split_off m3");
-    }
-
     [Theory]
     [InlineData(FailureReason.Connect)]
     [InlineData(FailureReason.Timeout)]
@@ -156,6 +146,18 @@ public sealed class SplitMemberTests
         FormatStep(Diagnose(Member(1, leader: 0), Failing(2, FailureReason.Timeout, null), Stopped)).Should().Be("silent m2");
     }
 
+    /// <summary>The leader has just stopped, but its endpoint has not been probed since, and the cluster still counts as writable.</summary>
+    [Fact]
+    public void Write_from_before_a_second_member_stopped_does_not_delay_the_report_of_the_outage()
+    {
+        Diagnose(Member(1, leader: 2), Member(2, leader: 2), Separate);
+
+        var diagnosis = Diagnose(Member(1, leader: 0), Member(2, leader: 2), Separate);
+
+        diagnosis.State.View.HasEffectiveLeader.Should().BeTrue();
+        diagnosis.Findings.Single(finding => finding.Endpoint == "m1:2379").Cause!.StopsWrites.Should().BeTrue();
+    }
+
     [Fact]
     public void Member_may_be_started_once_it_is_added_again()
     {
@@ -166,6 +168,37 @@ public sealed class SplitMemberTests
         _members = [.. Advertised[..2], AddedAgain];
 
         Diagnose(Member(1), Member(2), Stopped).FirstStep!.Action.Should().Be(RemediationAction.Start);
+    }
+
+    [Fact]
+    public void Member_is_no_longer_held_back_if_it_was_added_and_started_between_two_member_lists()
+    {
+        Diagnose(Member(1), Member(2), Separate);
+        _members = [.. Advertised[..2], Advertised[2] with { Id = 33 }];
+
+        Diagnose(Member(1), Member(2), Stopped).State.View.SplitMembers.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Member_list_that_returns_after_a_reload_does_not_count_as_adding_the_member()
+    {
+        var before = Diagnose(Member(1), Member(2), Separate).State;
+        _evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(3));
+        _evaluator.ContinueFrom(before);
+        Diagnose(Refusing(1), Refusing(2), Separate);
+
+        FormatStep(Diagnose(Member(1), Member(2), Stopped)).Should().Be("down_after_split m3");
+    }
+
+    /// <summary>A restore with a new token changes every ID. The list has the name of a member that has yet to start.</summary>
+    [Fact]
+    public void Member_that_is_still_down_after_a_restore_of_all_members_is_started()
+    {
+        Diagnose(Member(1), Member(2), Member(3));
+        _clusterId = OtherClusterId;
+        _members = [.. Advertised[..2], AddedAgain with { Name = "m3" }];
+
+        Diagnose(Member(1), Member(2), Refusing(3)).FirstStep!.Cause.Name.Should().Be("down");
     }
 
     /// <summary>The replacement was started with settings that made it bootstrap its own cluster.</summary>
@@ -224,7 +257,8 @@ public sealed class SplitMemberTests
     [Fact]
     public void Put_that_was_refused_before_the_cluster_ID_changed_does_not_make_the_member_foreign()
     {
-        var refused = TestClusters.CreateEndpoint(3, TestMembers.Status(3, 1), 3, (ProbeOperation.Put, FailureReason.ClusterMismatch, "no"));
+        var refusal = (ProbeOperation.Put, FailureReason.ClusterMismatch, "no");
+        var refused = TestClusters.CreateEndpoint(3, TestMembers.Status(3, 1), 3, refusal);
 
         Diagnose(Member(1), Member(2), refused).State.Endpoints[2].State.Should().Be(EndpointState.Healthy);
     }
