@@ -26,13 +26,8 @@ internal sealed class RunbookContextResolver(
     /// <summary>The settings that are not loaded. Either may hold the password, for which etcdctl can prompt.</summary>
     private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
 
-    /// <summary>
-    /// Whether <c>--cluster</c> selects a cluster that the configuration file defines. The shell's variables may then belong to another
-    /// cluster, as after an earlier paste. A cluster with the default name can also be one that those variables define.
-    /// </summary>
-    private bool SelectsClusterFromFile =>
-        exporter is null && clusterName is not null && clusterName != ClusterConfiguration.Default.Name
-        && context.Flags.ContainsKey(ConfigurationFile.Location.Flag!);
+    /// <summary>The number of clusters that the configuration file defines by itself, or 0 without <c>--cluster</c>.</summary>
+    private readonly int _clustersInFile = exporter is null ? CountClustersInFile(context, clusterName) : 0;
 
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
     public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
@@ -57,8 +52,39 @@ internal sealed class RunbookContextResolver(
             context.Warn($"cannot fill in the endpoints; select a cluster with --cluster (available: {RunbookContext.FormatChoices([.. clusters.Select(c => c.Name)])})");
         }
 
-        return RunbookContext.FromConfiguration(
-            local ?? new ClusterConfiguration { Name = "", Endpoints = [] }, FindEndpoint(clusters) ?? address);
+        var cluster = local ?? new ClusterConfiguration { Name = "", Endpoints = [] };
+        if (clusterName is not null && cluster.Name != clusterName)
+        {
+            // The runbook asks for the named cluster's members. It must not use those of the cluster that the shell has selected.
+            cluster = cluster with { Name = clusterName, Endpoints = [] };
+        }
+
+        var configured = RunbookContext.FromConfiguration(cluster, FindEndpoint(clusters) ?? address);
+        return configured with { Fingerprint = exporter?.ToString() };
+    }
+
+    private static int CountClustersInFile(CommandContext context, string? clusterName)
+    {
+        // A cluster with the default name can also be one that the variables define.
+        var namesCluster = clusterName is not null && clusterName != ClusterConfiguration.Default.Name;
+        if (!namesCluster || !context.Flags.ContainsKey(ConfigurationFile.Location.Flag!))
+        {
+            return 0;
+        }
+
+        return CreateLoader(context, _ => null).Reload().Configuration?.Clusters.Count ?? 0;
+    }
+
+    private static ConfigurationLoader CreateLoader(CommandContext context, Func<string, string?> getVariable)
+    {
+        var flags = context.Flags.Where(flag => !SecretSettings.Any(secret => secret.Flag == flag.Key)).ToDictionary();
+        return new ConfigurationLoader(
+            flags,
+            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : getVariable(name),
+            context.Environment.ReadFile)
+        {
+            SkipsPem = true,
+        };
     }
 
     /// <summary>Returns the configured cluster that the runbook is for, or null if no single cluster qualifies.</summary>
@@ -98,14 +124,7 @@ internal sealed class RunbookContextResolver(
             return [];
         }
 
-        var flags = context.Flags.Where(flag => !SecretSettings.Any(secret => secret.Flag == flag.Key)).ToDictionary();
-        var loader = new ConfigurationLoader(
-            flags,
-            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : GetVariable(name),
-            context.Environment.ReadFile)
-        {
-            SkipsPem = true,
-        };
+        var loader = CreateLoader(context, GetVariable);
         var loaded = await new SrvDiscovery(context.Environment.ResolveSrv).AddEndpointsAsync(loader.Reload(), cancellationToken);
         context.Errors.Add(loaded.Errors.Where(error => context.Flags.ContainsKey(error.Key)));
         context.Warn(loaded.Errors.Where(error => !context.Flags.ContainsKey(error.Key)).Select(error => error.ToString()));
@@ -123,7 +142,16 @@ internal sealed class RunbookContextResolver(
     private IEnumerable<string> GetValues(Setting setting) =>
         CommandLineSettings.GetValues(setting, context.Flags, GetVariable).Select(value => value.Text);
 
-    private string? GetVariable(string name) => SelectsClusterFromFile ? null : context.Environment.GetVariable(name);
+    /// <summary>
+    /// The shell's endpoints may be those of another cluster, as after an earlier paste, so they never replace those of the file. Only a
+    /// file with one cluster takes any settings from variables.
+    /// </summary>
+    private string? GetVariable(string name) => _clustersInFile switch
+    {
+        > 1 => null,
+        1 when EndpointSettings.Any(setting => setting.Variables.Contains(name)) => null,
+        _ => context.Environment.GetVariable(name),
+    };
 
     /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
     private async Task<RunbookContext?> FetchFromExporterAsync(

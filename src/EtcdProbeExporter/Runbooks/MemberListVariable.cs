@@ -17,12 +17,11 @@ internal sealed class MemberListVariable
     private readonly string _cluster;
     private readonly string _name;
 
-    /// <param name="source">The exporter or the seed, which distinguishes clusters that have the same name, such as the default.</param>
+    /// <param name="source">What distinguishes clusters that have the same name, such as the default.</param>
     public MemberListVariable(string cluster, string? source)
     {
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{cluster}\n{source}"));
         _cluster = cluster;
-        _name = $"MEMBERS_{Convert.ToHexString(hash)[..HashLength]}";
+        _name = $"MEMBERS_{Hash($"{cluster}\n{source}")}";
     }
 
     /// <summary>The plain text that asks the reader for the list. <see cref="Assignment"/> follows it.</summary>
@@ -37,4 +36,7 @@ internal sealed class MemberListVariable
     public string EndpointsLine =>
         $"export ETCDCTL_ENDPOINTS=${{{_name}:-{UnreachableEndpoint}}}; "
         + $"[ \"${{{_name}:-}}\" ] || echo \"STOP: set {_name} to the client URLs of this cluster's members\"";
+
+    /// <summary>Returns a short hash that is safe to use in the name of a shell variable.</summary>
+    public static string Hash(string text) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..HashLength];
 }

@@ -66,6 +66,9 @@ internal sealed record RunbookContext
     /// <summary>The URL at which the reader can reach the exporter, or null if there is none.</summary>
     public string? Exporter { get; init; }
 
+    /// <summary>An opaque value that distinguishes installations with the same cluster name and URL, or null.</summary>
+    public string? Fingerprint { get; init; }
+
     /// <summary>The current problem that corresponds to this runbook's alert, or null if there is none or it is unknown.</summary>
     public string? Wrong { get; init; }
 

@@ -67,7 +67,7 @@ internal sealed partial class RunbookSubstitutions
 
         if (context.Cluster is { } cluster && !_variables.ContainsKey(EndpointsVariable))
         {
-            _memberList = new MemberListVariable(cluster, context.Exporter ?? context.One);
+            _memberList = new MemberListVariable(cluster, $"{context.Fingerprint} {context.Exporter ?? context.One}");
         }
     }
 

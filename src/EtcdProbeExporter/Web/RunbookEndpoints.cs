@@ -99,8 +99,12 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
         var configuration = exporter.FindClusterContext(report.Name)?.Configuration;
         var address = getAddress(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
         var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
+
+        // Port forwarding gives every exporter the same URL, and the sidecars of different clusters have the same endpoints.
+        var installation = $"{Environment.MachineName} {string.Join(',', configuration?.Endpoints ?? [])}";
         return RunbookContext.FromDiagnosis(report.Diagnosis, configuration, endpoint ?? finding?.Endpoint, url) with
         {
+            Fingerprint = MemberListVariable.Hash(installation),
             Wrong = finding?.Text,
             DoNow = step?.Text,
             DoNowCommand = step?.Command,

@@ -46,6 +46,27 @@ public sealed class RunbookClusterSelectionTests
         outputs[1].Should().Contain("STOP: ").And.NotContain(UnrelatedEndpoint);
     }
 
+    /// <summary>A reader forwards the same port to one installation after another, and both use the default name.</summary>
+    [NodeFact("curl")]
+    public async Task Members_listed_for_one_installation_are_not_used_for_another_at_the_same_URL()
+    {
+        await using var cluster = await NodeCluster.StartAsync([NodeLayout.Debian]);
+        var node = cluster.Nodes[0];
+        await node.InstallExporterAsync();
+        var variables = new List<string>();
+        foreach (var seed in new[] { "127.0.0.1:1", "127.0.0.1:2" })
+        {
+            await node.RunAsync($"echo 'clusters: [{{ name: full, endpoints: [{seed}], discover: true }}]' >/var/tmp/clusters.yml");
+            await node.RunAsync($"etcd-probe-exporter {ConfigurationFlag} </dev/null >/var/tmp/exporter.log 2>&1 & echo $! >/var/tmp/pid");
+            await node.WaitUntilAsync("curl -sf 127.0.0.1:10379/-/ready");
+            variables.Add(Regex.Match(await FetchAsync(node, "EtcdQuorumLost"), @"<code>(\w+)=</code>").Groups[1].Value);
+            await node.RunAsync("kill -9 $(cat /var/tmp/pid)");
+            await node.WaitUntilAsync("! curl -s 127.0.0.1:10379/-/ready");
+        }
+
+        variables.Should().OnlyHaveUniqueItems().And.AllSatisfy(variable => variable.Should().StartWith("MEMBERS_"));
+    }
+
     /// <summary>The exporter starts while its only seed is down, so it never learns the members.</summary>
     [NodeFact("curl")]
     public async Task Members_listed_once_during_an_outage_serve_the_blocks_of_two_pages()

@@ -87,6 +87,37 @@ public sealed class RunbookCommandTests
         cli.Output.Should().Contain(expected).And.NotContain("hunter2");
     }
 
+    [Theory]
+    [InlineData("{ name: prod }", "shell")]
+    [InlineData("{ name: prod, endpoints: [file] }", "file")]
+    public async Task Only_cluster_of_a_file_takes_what_it_lacks_from_the_variables(string cluster, string host)
+    {
+        var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = "shell", ["ETCDCTL_CACERT"] = "/mine" };
+
+        var cli = await CliRun.RunAsync(
+            "runbook EtcdEndpointDown --config.file one.yml --cluster prod",
+            variables,
+            path => path == "one.yml" ? $"clusters: [{cluster}]" : CaPem);
+
+        cli.Error.Should().BeEmpty();
+        cli.Output.Should().Contain($"export ETCDCTL_ENDPOINTS=https://{host}:2379\n").And.Contain("export ETCDCTL_CACERT=/mine");
+    }
+
+    [Theory]
+    [InlineData("--exporter http://CLOSED", "")]
+    [InlineData("--exporter http://CLOSED", "10.9.9.9")]
+    [InlineData("--config.file c.yml", "10.9.9.9")]
+    public async Task Named_cluster_that_cannot_be_looked_up_is_not_replaced_by_that_of_the_shell(string flags, string variable)
+    {
+        using var port = new ClosedPort();
+        var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = variable };
+
+        var cli = await CliRun.RunAsync(
+            $"runbook EtcdAlarmNoSpace --cluster c {flags.Replace("CLOSED", port.Address)}", variables, ReadFile);
+
+        cli.Output.Should().Contain("\n    export ETCDCTL_ENDPOINTS=${MEMBERS_").And.NotContain("10.9.9.9");
+    }
+
     /// <summary>The addresses come from the exporter, but local certificate paths take precedence.</summary>
     [Theory]
     [InlineData(null, "export ETCDCTL_CACERT=/theirs; fi     # paths on the exporter's host\n")]
