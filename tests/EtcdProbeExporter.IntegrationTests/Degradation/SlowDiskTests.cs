@@ -21,7 +21,8 @@ public sealed class SlowDiskTests
     [InlineData(2000, true)]
     public async Task Slow_disk_shows_in_put_latency_and_never_as_split_brain(int milliseconds, bool isLeader)
     {
-        await using var etcd = await EtcdCluster.StartAsync(testsElections: isLeader && milliseconds == 2000);
+        var causesElection = isLeader && milliseconds == 2000;
+        await using var etcd = await EtcdCluster.StartAsync(testsElections: causesElection);
         await using var exporter = await ExporterProcess.StartAsync(etcd, "5s");
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var slow = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
@@ -40,7 +41,9 @@ public sealed class SlowDiskTests
             await exporter.EventuallyAsync(
                 s => CountSlowPuts(s, slow, bucketBound) + CountExpectedFailures(s) >= baseline + 3,
                 "the histogram has observations and three puts were slow");
-            var during = await exporter.ScrapeAsync();
+
+            // No write succeeds until the election has ended.
+            var during = await exporter.EventuallyAsync(s => !causesElection || s.ClusterMetric("writable") == 1, "any election is over");
             during.ClusterMetric("writable").Should().Be(1);
             during.Violations.Should().Be(0);
             if (milliseconds == 2000 && !isLeader) // A slow leader may make other members slow before it is reported itself.
