@@ -166,8 +166,10 @@ internal sealed class EndpointKindDetector(string authority, Action<EndpointKind
             return EndpointKind.Gateway;
         }
 
-        // Replacing a member also changes the ID. In that case, however, the old ID never returns and no list contains both.
-        return HasIdReappeared() || CountReached(_members) > 1 ? EndpointKind.Gateway : EndpointKind.Member;
+        // Replacing a member also changes the ID. In that case, however, no list contains both. The old ID returns only if the member
+        // gets its old data or its old bootstrap flags back, and then at its own address.
+        var alternates = HasIdReappeared() && !ClusterMember.IsOwnAddress(authority, _members);
+        return alternates || CountReached(_members) > 1 ? EndpointKind.Gateway : EndpointKind.Member;
     }
 
     /// <summary>A load balancer remains one, even if it keeps to one member or the members that it reached are removed.</summary>

@@ -68,6 +68,19 @@ public sealed class EndpointKindDetectorTests
         _reportedKinds.Should().Equal(EndpointKind.Member, EndpointKind.Gateway);
     }
 
+    /// <summary>The member ran as a separate cluster in between, in which its ID was C.</summary>
+    [Fact]
+    public void Member_that_returns_to_its_own_address_with_its_old_ID_is_still_a_member()
+    {
+        foreach (var (connection, member) in new[] { (1, A), (2, C), (3, A) })
+        {
+            _detector.RecordResponse(connection, member);
+            _detector.RecordMemberList([new ClusterMember(member, "m1", [$"http://{Authority}"], false)]);
+        }
+
+        _reportedKinds.Should().Equal(EndpointKind.Member);
+    }
+
     [Fact]
     public void Replaced_member_is_still_a_member()
     {
