@@ -27,7 +27,7 @@ internal sealed class RunbookContextResolver(
     private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
 
     /// <summary>The number of clusters that the configuration file defines by itself, or 0 without <c>--cluster</c>.</summary>
-    private readonly int _clustersInFile = exporter is null ? CountClustersInFile(context, clusterName) : 0;
+    private readonly int _clustersInFile = CountClustersInFile(context, clusterName);
 
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
     public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
@@ -53,7 +53,8 @@ internal sealed class RunbookContextResolver(
         }
 
         var cluster = local ?? new ClusterConfiguration { Name = "", Endpoints = [] };
-        if (clusterName is not null && cluster.Name != clusterName)
+        var hasEndpointFlag = local is not null && context.Flags.ContainsKey(ClusterSettings.Endpoints.Flag!);
+        if (clusterName is not null && cluster.Name != clusterName && !hasEndpointFlag)
         {
             // The runbook asks for the named cluster's members. It must not use those of the cluster that the shell has selected.
             cluster = cluster with { Name = clusterName, Endpoints = [] };

@@ -118,6 +118,20 @@ public sealed class RunbookCommandTests
         cli.Output.Should().Contain("\n    export ETCDCTL_ENDPOINTS=${MEMBERS_").And.NotContain("10.9.9.9");
     }
 
+    [Theory]
+    [InlineData("--endpoints b1")]
+    [InlineData("--config.file c.yml")]
+    public async Task Endpoints_on_the_command_line_stand_in_for_an_exporter_that_is_down(string flags)
+    {
+        using var port = new ClosedPort();
+        var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = "10.9.9.9" };
+
+        var cli = await CliRun.RunAsync(
+            $"runbook EtcdAlarmNoSpace --exporter http://{port.Address} --cluster b {flags}", variables, ReadFile);
+
+        cli.Output.Should().Contain("export ETCDCTL_ENDPOINTS=b1:2379");
+    }
+
     /// <summary>The addresses come from the exporter, but local certificate paths take precedence.</summary>
     [Theory]
     [InlineData(null, "export ETCDCTL_CACERT=/theirs; fi     # paths on the exporter's host\n")]
