@@ -25,7 +25,7 @@ internal static class EndpointMetrics
     private static readonly double[] ConnectBounds = [0.001, 0.01, 0.1, 0.5, 1, 5];
 
 #pragma warning disable RS0030 // This reads no variable. The name only tells apart exporters that probe the same local address.
-    private static readonly string MachineName = Environment.MachineName;
+    public static readonly string MachineName = Environment.MachineName;
 #pragma warning restore RS0030
 
     /// <summary>The states from best to worst. A state's position is its public code, so the order must not change.</summary>

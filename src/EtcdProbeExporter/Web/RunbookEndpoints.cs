@@ -3,6 +3,7 @@ using System.Text.Json;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Model;
+using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Web;
@@ -101,7 +102,7 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
         var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
 
         // Port forwarding gives every exporter the same URL, and the sidecars of different clusters have the same endpoints.
-        var installation = $"{Environment.MachineName} {string.Join(',', configuration?.Endpoints ?? [])}";
+        var installation = $"{EndpointMetrics.MachineName} {string.Join(',', configuration?.Endpoints ?? [])}";
         return RunbookContext.FromDiagnosis(report.Diagnosis, configuration, endpoint ?? finding?.Endpoint, url) with
         {
             Fingerprint = MemberListVariable.Hash(installation),
