@@ -26,8 +26,8 @@ internal sealed class RunbookContextResolver(
     /// <summary>The settings that are not loaded. Either may hold the password, for which etcdctl can prompt.</summary>
     private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
 
-    /// <summary>The number of clusters that the configuration file defines by itself, or 0 without <c>--cluster</c>.</summary>
-    private readonly int _clustersInFile = CountClustersInFile(context, clusterName);
+    /// <summary>The number of clusters that the configuration file defines by itself, or 0 without <c>--config.file</c>.</summary>
+    private readonly int _clustersInFile = CountClustersInFile(context);
 
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
     public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
@@ -64,11 +64,9 @@ internal sealed class RunbookContextResolver(
         return configured with { Fingerprint = exporter?.ToString() };
     }
 
-    private static int CountClustersInFile(CommandContext context, string? clusterName)
+    private static int CountClustersInFile(CommandContext context)
     {
-        // A cluster with the default name can also be one that the variables define.
-        var namesCluster = clusterName is not null && clusterName != ClusterConfiguration.Default.Name;
-        if (!namesCluster || !context.Flags.ContainsKey(ConfigurationFile.Location.Flag!))
+        if (!context.Flags.ContainsKey(ConfigurationFile.Location.Flag!))
         {
             return 0;
         }

@@ -103,6 +103,22 @@ public sealed class RunbookCommandTests
         cli.Output.Should().Contain($"export ETCDCTL_ENDPOINTS=https://{host}:2379\n").And.Contain("export ETCDCTL_CACERT=/mine");
     }
 
+    /// <summary>The variable is left over from a block of another cluster's runbook.</summary>
+    [Theory]
+    [InlineData("{ name: default, endpoints: [file] }", "--cluster default")]
+    [InlineData("{ name: prod, endpoints: [file] }", "")]
+    [InlineData("{ name: prod, endpoints: [file] }, { name: test, endpoints: [other] }", "--endpoint file:2379")]
+    public async Task Endpoints_of_the_file_are_not_replaced_by_those_of_the_shell(string clusters, string flags)
+    {
+        var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = "10.9.9.9" };
+
+        var cli = await CliRun.RunAsync(
+            $"runbook EtcdEndpointDown --config.file c.yml {flags}".TrimEnd(), variables, _ => $"clusters: [{clusters}]");
+
+        cli.Error.Should().BeEmpty();
+        cli.Output.Should().Contain("\n    export ETCDCTL_ENDPOINTS=file:2379\n").And.NotContain("10.9.9.9");
+    }
+
     [Theory]
     [InlineData("--exporter http://CLOSED", "")]
     [InlineData("--exporter http://CLOSED", "10.9.9.9")]
